@@ -526,6 +526,16 @@ begin
 end
 $$;
 
+-- The operators' actions on the outbox.
+CREATE TABLE public.outbox_audit (
+    at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+    operator text NOT NULL,
+    action text NOT NULL,
+    selected text NOT NULL,
+    count integer NOT NULL,
+    reason text
+);
+
 -- One row: how far the shop's outbox was compared with applied_row, and the signs that it lacks reports.
 CREATE TABLE public.row_comparison (
     only_row boolean DEFAULT true NOT NULL,
@@ -539,21 +549,11 @@ CREATE TABLE public.row_comparison (
 
 CREATE FUNCTION public.table_has_all_reports(restored_at timestamp with time zone) RETURNS boolean
     LANGUAGE sql STABLE
-    RETURN (SELECT (COALESCE((row_comparison.compared_at >= table_has_all_reports.restored_at), false) AND COALESCE((row_comparison.untraced_at < (table_has_all_reports.restored_at - '30 days'::interval)), true) AND COALESCE((row_comparison.older_version_at < table_has_all_reports.restored_at), true)) FROM public.row_comparison);
+    RETURN (SELECT (COALESCE((row_comparison.compared_at >= table_has_all_reports.restored_at), false) AND COALESCE((row_comparison.untraced_at < (table_has_all_reports.restored_at - '30 days'::interval)), true) AND COALESCE((row_comparison.older_version_at < table_has_all_reports.restored_at), true) AND (NOT (EXISTS (SELECT FROM public.outbox_audit WHERE ((outbox_audit.action = 'restore'::text) AND (outbox_audit.at = table_has_all_reports.restored_at) AND (outbox_audit.reason IS NOT NULL)))))) FROM public.row_comparison);
 
 CREATE FUNCTION public.time_of_request(requested_at timestamp with time zone, superseded_rows text[]) RETURNS bigint
     LANGUAGE sql STABLE
     RETURN GREATEST(((EXTRACT(epoch FROM requested_at) * (1000)::numeric))::bigint, (SELECT max((public.row_position(key.key))[1]) AS max FROM unnest(time_of_request.superseded_rows) key(key)));
-
--- The operators' actions on the outbox.
-CREATE TABLE public.outbox_audit (
-    at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
-    operator text NOT NULL,
-    action text NOT NULL,
-    selected text NOT NULL,
-    count integer NOT NULL,
-    reason text
-);
 
 CREATE FUNCTION public.uncompared_restore() RETURNS timestamp with time zone
     LANGUAGE sql STABLE

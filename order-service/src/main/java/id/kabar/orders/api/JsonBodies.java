@@ -1,6 +1,7 @@
 package id.kabar.orders.api;
 
 import java.util.List;
+import java.util.UUID;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.web.ErrorResponseException;
@@ -14,7 +15,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public class JsonBodies {
 
-  /** The field in which an erasure leaves the digests of the addresses that it has replaced. */
+  /**
+   * The field in which an erasure leaves the digests of the addresses that it has replaced, or the
+   * ids that an email has derived from one. Version 0.5.0 would reject another field.
+   */
   public static final String ERASED_ADDRESSES = "kabarErasedAddresses";
 
   /**
@@ -22,7 +26,15 @@ public class JsonBodies {
    *
    * @param warnings the fields that were repaired or dropped
    */
-  public record Body<T>(T request, List<InvalidField> warnings, List<String> erasedAddresses) {}
+  public record Body<T>(T request, List<InvalidField> warnings, List<String> erasedAddresses) {
+
+    public List<UUID> emailIds() {
+      return erasedAddresses.stream()
+          .filter(StrictUuids::isCanonical)
+          .map(UUID::fromString)
+          .toList();
+    }
+  }
 
   private final JsonMapper json;
   private final RequestReader reader;

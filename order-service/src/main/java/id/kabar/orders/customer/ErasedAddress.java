@@ -50,6 +50,11 @@ public record ErasedAddress(String digest, List<UUID> eventIds) {
     return parse(stored).filter(other -> other.digest.equals(digest)).isPresent();
   }
 
+  /** The id under which the erasure with this salt lists an address of an erased order. */
+  public UUID idIn(UUID erasure) {
+    return UUID.nameUUIDFromBytes((erasure + digest).getBytes(UTF_8));
+  }
+
   public String stored() {
     return eventIds.stream().map(id -> "." + id).collect(Collectors.joining("", digest, DOMAIN));
   }

@@ -14,6 +14,8 @@ import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.receipt.DataColumn;
 import id.kabar.orders.receipt.Details;
+import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.recovery.RowOrigin;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
@@ -24,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
@@ -94,9 +97,7 @@ class EmailRequest implements Persistable<UUID> {
     this.key = request.key();
     String mailbox =
         request.to() == null ? requireNonNull(order).firstMailbox() : request.to().mailbox();
-    String orderNumber = requireNonNullElse(request.orderNumber(), "");
-    this.id = EventIds.named(namespace, "email", kind, key, mailbox, orderNumber);
-    this.eventId = EventIds.named(namespace, "email event", kind, key, mailbox, orderNumber);
+    takeIds(idsOf(request, mailbox, namespace));
     this.recipient = request.to() == null ? null : request.to().value();
     this.locale = request.language();
     this.brand = request.brandName();
@@ -110,6 +111,47 @@ class EmailRequest implements Persistable<UUID> {
     this.dataExpired = message; // so that version 0.4.0 does not render a template of this kind
     this.expiresAt = request.expiresAt();
     this.createdAt = now;
+  }
+
+  /** The ids of an email and of its event. */
+  static List<UUID> idsOf(SendEmail request, String mailbox, UUID namespace) {
+    String number = requireNonNullElse(request.orderNumber(), "");
+    return Stream.of("email", "email event")
+        .map(
+            name ->
+                EventIds.named(namespace, name, request.kindName(), request.key(), mailbox, number))
+        .toList();
+  }
+
+  private void takeIds(List<UUID> ids) {
+    id = ids.getFirst();
+    eventId = ids.getLast();
+  }
+
+  /**
+   * Gives a recovered email the ids that it had, if an erasure has changed what its row derives.
+   */
+  void restoreIds(
+      SendEmail request,
+      RowOrigin row,
+      @Nullable Order order,
+      UUID namespace,
+      RecoveryState recovery) {
+    if (!row.emailIds().isEmpty()) {
+      takeIds(row.emailIds());
+    } else if (order != null
+        && request.to() == null
+        && recovery.followedLostErasure(
+            eventId, order.id(), new EmailAddress(order.firstMailbox()))) {
+      takeIds(idsOf(request, order.erasedFirstAddress(namespace).stored(), namespace));
+    }
+  }
+
+  /** Whether an erasure has replaced this address as the recipient of the request's row. */
+  boolean wasReaddressedFrom(EmailAddress address, SendEmail request, UUID namespace) {
+    return request.to() != null
+        && !request.to().isSameMailbox(address)
+        && idsOf(request, address.mailbox(), namespace).contains(id);
   }
 
   /** Moves the data of a new email to where no view and no event reads it. */

@@ -19,6 +19,7 @@ import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.EventPublisher;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
 import java.time.Clock;
 import java.time.Instant;
@@ -70,6 +71,7 @@ class RequestedEmails {
   private final EventPublisher publisher;
   private final Attachments attachments;
   private final EmailSettings settings;
+  private final RecoveryState recovery;
   private final Clock clock;
 
   RequestedEmails(
@@ -79,6 +81,7 @@ class RequestedEmails {
       EventPublisher publisher,
       Attachments attachments,
       EmailSettings settings,
+      RecoveryState recovery,
       Clock clock) {
     this.emails = emails;
     this.orders = orders;
@@ -86,6 +89,7 @@ class RequestedEmails {
     this.publisher = publisher;
     this.attachments = attachments;
     this.settings = settings;
+    this.recovery = recovery;
     this.clock = clock;
   }
 
@@ -122,6 +126,9 @@ class RequestedEmails {
     }
     var email =
         new EmailRequest(request, order, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
+    if (origin instanceof RowOrigin row && row.recovered()) {
+      email.restoreIds(request, row, order, namespace, recovery);
+    }
     if (request.isSecret()) {
       email.keepSecretUntil(secretExpiry(request, origin, email.createdAt));
     }
@@ -149,7 +156,10 @@ class RequestedEmails {
         origin,
         (email.isErased(order) || (request.isSecret() && expired))
             ? null
-            : request.content(address -> order != null && order.hasErased(address)));
+            : request.content(
+                address ->
+                    (order != null && order.hasErased(address))
+                        || email.wasReaddressedFrom(address, request, namespace)));
     return AcceptedEmail.of(email, order, warnings);
   }
 

@@ -52,6 +52,13 @@ final class ErasureSql {
       where salt = :salt and recipient is not null and (id = any(ids) or id = any(kept_ids) and recipient ~ :pattern)
       """;
 
+  static final String ADDRESSES_OF_ORDERS =
+      """
+      select order_number, unnest(former_emails || customer_email::text) as address
+      from orders
+      where id = any(:orders::uuid[]) and order_number is not null and former_emails is not null
+      """;
+
   static final String RECORD =
       """
       insert into shop_change (type, payload)
@@ -59,7 +66,8 @@ final class ErasureSql {
         :orders::uuid[] || array(select id from email_request where event_id = any(:events::uuid[])),
         array(select order_number from orders where id = any(:orders::uuid[]) and order_number is not null),
         array(select unnest(order_event_ids(id)) from unnest(:orders::uuid[]) id
-              union select event_id from email_request where event_id = any(:events::uuid[]) and order_id is null),
+              union select event_id from email_request where event_id = any(:events::uuid[]) and order_id is null
+              union select unnest(:addresses::uuid[])),
         :kept::uuid[])::repeated_erasure)
       """;
 

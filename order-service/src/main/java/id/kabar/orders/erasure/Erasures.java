@@ -174,6 +174,7 @@ class Erasures implements ChangeType {
     Matches found = find(request, ErasureSql.LOCKED);
     int emails = count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
     int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
+    UUID[] addresses = addressIds(found, request.salt());
     statement(ErasureSql.ORDERS, found).update();
     statement(ErasureSql.ATTACHMENTS_OF_EMAILS, found).query().singleRow();
     int responses = statement(ErasureSql.RESPONSES, found).update();
@@ -188,6 +189,7 @@ class Erasures implements ChangeType {
           .param(
               "digest", ErasedAddress.of(customer, request.salt().toString(), List.of()).stored())
           .param("formerOnly", request.formerOnly())
+          .param("addresses", addresses)
           .param("kept", kept.ids().toArray(UUID[]::new))
           .update();
     }
@@ -215,6 +217,19 @@ class Erasures implements ChangeType {
             : Erased.DONE,
         0,
         null);
+  }
+
+  /** Event ids alone would not identify a corrected order that has no event, or another total. */
+  private UUID[] addressIds(Matches found, UUID salt) {
+    return statement(ErasureSql.ADDRESSES_OF_ORDERS, found)
+        .query(
+            (row, _) -> {
+              var address = new EmailAddress(row.getString("address"));
+              var digest = ErasedAddress.of(address, row.getString("order_number"), List.of());
+              return ErasedAddress.parse(address.value()).orElse(digest).idIn(salt);
+            })
+        .list()
+        .toArray(UUID[]::new);
   }
 
   /** Runs before the archive is erased, because a relay may move events there in between. */

@@ -392,6 +392,11 @@ public class Order implements Persistable<UUID> {
     recipient = new Recipient(recipient.customerEmail(), List.of(first.stored()));
   }
 
+  /** What an erasure leaves of the first address. */
+  public ErasedAddress erasedFirstAddress(UUID namespace) {
+    return identity().erase(recipient.original(), namespace);
+  }
+
   /** The mailbox before any correction, or what has replaced it in an erasure. */
   public String firstMailbox() {
     return recipient.original().mailbox();

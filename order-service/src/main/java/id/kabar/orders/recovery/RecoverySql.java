@@ -10,13 +10,18 @@ final class RecoverySql {
   static final String SERVER =
       """
       select orders_server() as id, compared_ms, table_has_all_reports(greatest(
-               (select max(at) from outbox_audit where action = 'restore'), now() - interval '30 days')) as table_has_all_reports,
+               (select max(at) from outbox_audit where action = 'restore'), now() - interval '30 days'))
+               and not exists (select from outbox_audit where action = 'restore' and reason is not null
+                 and at > all (select at from outbox_audit where action = 'accept-restore')) as table_has_all_reports,
              case when untraced_at >= uncompared_restore() then untraced_at end as shop_restored_at
       from row_comparison
       """;
 
   static final String UNTRACED =
       "update row_comparison set untraced_at = greatest(untraced_at, coalesce(uncompared_restore() - interval '1 ms', now()))";
+
+  static final String INCOMPLETE =
+      "update outbox_audit set reason = 'lost rows had expired' where action = 'restore' and at >= uncompared_restore()";
 
   static final String COMPARED =
       """
@@ -97,7 +102,13 @@ final class RecoverySql {
       "select exists (select from shop_change where lost) or changes_kept_since is not null and uncompared_restore() is not null from row_comparison";
 
   static final String ERASURES_OF =
-      "select salt, digest from repeated_erasure where ? = any(order_numbers)";
+      "select salt, digest, event_ids from repeated_erasure where ? = any(order_numbers)";
+
+  static final String FORMER_ONLY_ERASURES =
+      "select salt, digest from repeated_erasure where former_only";
+
+  static final String LOST_CHANGES =
+      "select payload from shop_change where lost and type = ? and payload is not null";
 
   static final String FORMER_ADDRESSES =
       "select json_build_object('salt', salt, 'digest', digest, 'keptIds', kept_ids) from repeated_erasure where former_only and salt = any(?)";

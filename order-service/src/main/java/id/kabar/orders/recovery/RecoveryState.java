@@ -3,6 +3,8 @@ package id.kabar.orders.recovery;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.outbox.Outbox;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -11,12 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** Records which rows this database has. A restore rewinds that record with the orders. */
 @Component
@@ -89,6 +94,15 @@ public class RecoveryState {
 
   public void recordUntracedReport() {
     jdbc.sql(RecoverySql.UNTRACED).update();
+  }
+
+  /**
+   * Leaves the restore that is being compared unchecked, or all recent ones if it has no record.
+   */
+  public void recordExpiredRow() {
+    if (jdbc.sql(RecoverySql.INCOMPLETE).update() == 0) {
+      recordUntracedReport();
+    }
   }
 
   /** Returns false if the server has changed. */
@@ -166,15 +180,64 @@ public class RecoveryState {
     return hasTable;
   }
 
-  /** Whether a repeated erasure has covered the lost order of this number and customer. */
-  public boolean wasErased(String orderNumber, EmailAddress customer) {
+  /**
+   * Whether a repeated erasure has covered the lost order of this number and customer.
+   *
+   * @param derived what the order derives from the customer's address
+   */
+  public boolean wasErased(String orderNumber, EmailAddress customer, ErasedAddress derived) {
     return jdbc.sql(RecoverySql.ERASURES_OF)
         .param(orderNumber)
         .query(
-            (row, _) ->
-                ErasedAddress.matches(row.getString("digest"), customer, row.getString("salt")))
+            (row, _) -> {
+              var ids = List.of((UUID[]) row.getArray("event_ids").getArray());
+              return isOf(row, customer)
+                  || ids.contains(derived.idIn(row.getObject("salt", UUID.class)))
+                  || derived.eventIds().stream().anyMatch(ids::contains);
+            })
         .list()
         .contains(true);
+  }
+
+  /** Whether a repeated erasure has removed this address from the orders that formerly had it. */
+  public boolean wasErasedAsFormer(EmailAddress address) {
+    return jdbc.sql(RecoverySql.FORMER_ONLY_ERASURES)
+        .query((row, _) -> isOf(row, address))
+        .list()
+        .contains(true);
+  }
+
+  private static boolean isOf(ResultSet erasure, EmailAddress address) throws SQLException {
+    return ErasedAddress.matches(erasure.getString("digest"), address, erasure.getString("salt"));
+  }
+
+  /** Whether a lost erasure removed this former address from an order before it had this event. */
+  public boolean followedLostErasure(UUID event, UUID order, EmailAddress former) {
+    return lostChanges(ChangeType.ERASURE)
+        .filter(
+            it ->
+                ErasedAddress.matches(
+                    it.path("digest").stringValue(""), former, it.path("salt").stringValue("")))
+        .map(it -> it.path("kept_ids").toString())
+        .anyMatch(kept -> kept.contains(order.toString()) && !kept.contains(event.toString()));
+  }
+
+  /** The payloads of a {@link ChangeType} that are yet to be repeated. */
+  public Stream<JsonNode> lostChanges(String type) {
+    return jdbc
+        .sql(RecoverySql.LOST_CHANGES)
+        .param(type)
+        .query((row, _) -> parse(row.getString(1)))
+        .list()
+        .stream();
+  }
+
+  private static JsonNode parse(String payload) {
+    try {
+      return JsonMapper.shared().readTree(payload);
+    } catch (JacksonException _) {
+      return MissingNode.getInstance(); // ChangeRows reports it when its turn comes
+    }
   }
 
   /** Whether the shop's table has all requested corrections and erasures. */

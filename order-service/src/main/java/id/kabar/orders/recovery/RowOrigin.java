@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param recovered whether it was done, and this database had lost it
  * @param timeIsNoEvidence whether the reported time cannot reveal a repeated report: the table has
  *     all reports, or the time is only that of the row
+ * @param emailIds the ids of its email and of that event, if an erasure has left them in the row
  */
 public record RowOrigin(
     String key,
@@ -24,7 +27,8 @@ public record RowOrigin(
     Instant takenAt,
     boolean takenAtIsReliable,
     boolean recovered,
-    boolean timeIsNoEvidence)
+    boolean timeIsNoEvidence,
+    List<UUID> emailIds)
     implements Origin {
 
   public RowOrigin {
@@ -44,7 +48,13 @@ public record RowOrigin(
         takenAt,
         takenAtIsReliable,
         recovered,
-        timeIsNoEvidence || reported == null);
+        timeIsNoEvidence || reported == null,
+        emailIds);
+  }
+
+  public RowOrigin withEmailIds(List<UUID> ids) {
+    return new RowOrigin(
+        key, createdAt, takenAt, takenAtIsReliable, recovered, timeIsNoEvidence, ids);
   }
 
   public RowPosition position() {

@@ -17,6 +17,8 @@ import id.kabar.orders.order.correction.OrderCorrections;
 import id.kabar.orders.order.payment.OrderPayments;
 import id.kabar.orders.order.request.CorrectAddress;
 import id.kabar.orders.order.request.PlaceOrder;
+import id.kabar.orders.recovery.ChangeType;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.recovery.RowPosition;
 import id.kabar.orders.rejection.RejectedReports;
@@ -24,8 +26,12 @@ import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.RelatedRow.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.ErrorResponseException;
 
@@ -41,6 +47,7 @@ record CorrectionsFirst(
     OrderPayments payments,
     Disputes disputes,
     RejectedReports rejected,
+    RecoveryState recovery,
     JsonBodies bodies) {
 
   static final String TYPE = "correction";
@@ -52,8 +59,15 @@ record CorrectionsFirst(
    * @param related by id
    */
   Recorded<?> applyBefore(
-      Object request, RowOrigin own, Supplier<Recorded<?>> useCase, List<RelatedRow> related) {
-    if (related.isEmpty()) {
+      Object request,
+      @Nullable String number,
+      RowOrigin own,
+      Supplier<Recorded<?>> useCase,
+      List<RelatedRow> related) {
+    // Lost corrections are repeated after the lost rows, which may already name their addresses.
+    List<EmailAddress> lost =
+        own.recovered() && number != null ? lostAddressesOf(number) : List.of();
+    if (related.isEmpty() && lost.isEmpty()) {
       return useCase.get();
     }
     List<EmailAddress> named = new ArrayList<>();
@@ -61,12 +75,29 @@ record CorrectionsFirst(
       payments.placeIfAbsent(order.toNewOrder(), own, null);
       named.add(order.customerEmail());
     }
+    lost.forEach(address -> corrections.addFormerAddress(requireNonNull(number), address));
     applyWaiting(own, related, named);
     Recorded<?> result = useCase.get();
     if (result.created() && !(request instanceof CorrectAddress)) {
       related.forEach(this::requireResolved);
     }
     return result;
+  }
+
+  /** The addresses of an order's lost corrections, or the digests that have replaced them. */
+  private List<EmailAddress> lostAddressesOf(String number) {
+    return recovery
+        .lostChanges(ChangeType.CORRECTION)
+        .filter(it -> number.equals(it.path("orderNumber").stringValue("")))
+        .flatMap(
+            it ->
+                Stream.concat(
+                    it.path(JsonBodies.ERASED_ADDRESSES).valueStream(),
+                    Stream.of(it.path("customerEmail"))))
+        .map(it -> it.stringValue(""))
+        .filter(it -> it.contains("@"))
+        .map(EmailAddress::new)
+        .toList();
   }
 
   /**
@@ -105,13 +136,20 @@ record CorrectionsFirst(
     }
   }
 
-  /** {@code named} collects the addresses of the orders and payments before each correction. */
+  /**
+   * {@code named} collects the addresses of the orders and payments before each correction. That of
+   * an earlier correction is not another customer's, even if the correction has failed.
+   */
   private void applyWaiting(RowOrigin own, List<RelatedRow> related, List<EmailAddress> named) {
+    Set<Long> corrected = new HashSet<>();
     for (RelatedRow row : related) {
       try {
-        if (row.kind() == Kind.ORDER_OR_PAYMENT) {
+        if (row.kind() != Kind.ORDER_OR_PAYMENT) {
+          corrected.add(row.addressHash());
+        } else if (!corrected.contains(row.addressHash())) {
           named.add(read(row, PlaceOrder.class).customerEmail());
-        } else if (row.kind() == Kind.WAITING_CORRECTION) {
+        }
+        if (row.kind() == Kind.WAITING_CORRECTION) {
           CorrectAddress request = read(row, CorrectAddress.class);
           apply(request, placed(row, own, related), named);
         }

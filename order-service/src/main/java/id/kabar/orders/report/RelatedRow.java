@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An unfinished row of the shop's outbox on which the address of its order depends.
  *
- * @param failedWith the {@link #addressHash} of a retried correction when it failed; otherwise 0
+ * @param failedWith the {@link #addressHash} with which a correction has failed; otherwise 0
  */
 public record RelatedRow(
     long id,
@@ -30,6 +30,10 @@ public record RelatedRow(
   public static long addressHash(byte @Nullable [] payload) {
     EmailAddress typed = payload == null ? null : Report.ofRow("", payload).customer();
     return typed == null ? 0 : ~(typed.value().toLowerCase(Locale.ROOT).hashCode() & 0xffffffL);
+  }
+
+  long addressHash() {
+    return kind == Kind.FAILED_CORRECTION ? failedWith : addressHash(payload.get());
   }
 
   boolean isReaddressed() {

@@ -103,8 +103,16 @@ public class Reports {
       }
       return wait.isPositive() && failure instanceof OrderRejection rejection && rejection.isEarly()
           ? new Outcome.Early(EARLY)
-          : reject(Report.ofRow(name, body), problem, row);
+          : reject(reportOf(name, body, related), problem, row);
     }
+  }
+
+  /** A correction that is retried without a readable number leaves its order's address in doubt. */
+  private static Report reportOf(String type, byte[] body, RelatedRow... related) {
+    Report report = Report.ofRow(type, body);
+    return report.orderNumber() == null && related.length > 0
+        ? new Report(type, null, related[0].orderNumber(), null)
+        : report;
   }
 
   private Outcome reject(Report report, ProblemDetail problem, RowOrigin row) {
@@ -193,7 +201,11 @@ public class Reports {
               .ifPresent(first -> corrections.placeAsBefore(request, row, first));
           Recorded<?> result =
               corrections.applyBefore(
-                  request, row, () -> type.useCase().apply(request, row), related);
+                  request,
+                  report.orderNumber(),
+                  row,
+                  () -> type.useCase().apply(request, row.withEmailIds(read.emailIds())),
+                  related);
           if (result.eventId() != null) {
             jdbc.sql(RowOutcomeSql.ADD_ROW).params(result.eventId(), row.key()).update();
           }

@@ -2,6 +2,7 @@ package id.kabar.orders.report;
 
 import id.kabar.orders.recovery.RowOrigin;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The origins of rows that a test applies without a shop's table. */
@@ -18,6 +19,6 @@ public final class GivenRows {
 
   public static RowOrigin withKey(String key) {
     Instant now = Instant.now();
-    return new RowOrigin(key, now, now, true, false, false);
+    return new RowOrigin(key, now, now, true, false, false, List.of());
   }
 }

@@ -40,7 +40,7 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
   /** Queues the order's latest correction for a row of its own in the shop's outbox. */
   @Modifying
   @NativeQuery(CorrectionSql.ADD_CHANGE)
-  void addChange(UUID orderId, String address, Instant now);
+  void addChange(UUID orderId, String address, Instant now, boolean byShop);
 
   @NativeQuery(CorrectionSql.CORRECTED_AFTER)
   boolean wasCorrectedAfter(

@@ -31,7 +31,7 @@ final class CorrectionSql {
       """
       insert into shop_change (type, order_number, payload)
       select 'kabar-correction', name, json_build_object('orderNumber', name, 'orderId', id, 'customerEmail', :address,
-               'rowId', row_id, 'createdMs', coalesce(created_ms, 0), 'at', cast(:now as timestamptz))
+               'rowId', row_id, 'createdMs', coalesce(created_ms, 0), 'at', cast(:now as timestamptz), 'byShop', :byShop)
       from orders left join latest_correction using (order_number), coalesce(order_number, id::text) as name
       where id = :orderId
       """;

@@ -29,7 +29,8 @@ record LostCorrections(
       String customerEmail,
       @Nullable Long rowId,
       long createdMs,
-      Instant at) {}
+      Instant at,
+      @Nullable Boolean byShop) {}
 
   @Override
   public String rowType() {
@@ -44,7 +45,7 @@ record LostCorrections(
         new NewCorrection(
             new EmailAddress(lost.customerEmail()),
             NewCorrection.BY_ROW,
-            null,
+            Boolean.TRUE.equals(lost.byShop()) ? null : "support",
             "Repeated after a restore");
     Order order =
         orders

@@ -59,7 +59,7 @@ public class OrderCorrections {
     if (order.orderNumber() != null && position.id() != null) {
       corrections.setPosition(order.orderNumber(), position.id(), position.createdMs(), null);
     }
-    addChange(order);
+    addChange(order, correction);
     return new Recorded<>(order, changed);
   }
 
@@ -92,14 +92,18 @@ public class OrderCorrections {
     if (!outranked) {
       corrections.setPosition(number, row.id(), row.position().createdMs(), null);
     } else if (!row.recovered()) {
-      addChange(order); // a recovery would rank this row by its old id
+      addChange(order, correction); // a recovery would rank this row by its old id
     }
     return new Recorded<>(order, changed);
   }
 
-  private void addChange(Order order) {
+  private void addChange(Order order, NewCorrection correction) {
     if (recovery.hasTable()) {
-      corrections.addChange(order.id(), order.customerEmail().value(), clock.instant());
+      corrections.addChange(
+          order.id(),
+          order.customerEmail().value(),
+          clock.instant(),
+          correction.requestedBy() == null);
     }
   }
 
@@ -143,6 +147,11 @@ public class OrderCorrections {
       corrections.markApplied(order.id(), row.key());
     }
     return changed;
+  }
+
+  /** Lets reports name this address, but sends no email to it. */
+  public void addFormerAddress(String number, EmailAddress address) {
+    orders.lock(new OrderSelector(null, number, null)).addFormerAddress(address);
   }
 
   /** Whether a correction row was applied, or superseded by a later correction or an erasure. */

@@ -1,5 +1,6 @@
 package id.kabar.orders.order.payment;
 
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.Order;
@@ -55,9 +56,14 @@ class OrderNumbers {
     if (known != null) {
       return new Recorded<>(known, false);
     }
+    EmailAddress customer = request.customerEmail();
+    Order reported = new Order(ids.get(), request, clock);
     boolean erased =
-        number != null && preceded && recovery.wasErased(number, request.customerEmail());
-    Order order = new Order(ids.get(), erased ? request.erased() : request, clock);
+        number != null
+            && preceded
+            && recovery.wasErased(
+                number, customer, reported.erasedFirstAddress(events.namespace()));
+    Order order = erased ? new Order(reported.id(), request.erased(), clock) : reported;
     events.requirePublishable(order);
     if (origin instanceof RowOrigin row) {
       order.placedBy(row);
@@ -67,6 +73,11 @@ class OrderNumbers {
     }
     if (preceded && !erased) {
       corrections.applyEarly(orders.save(order));
+      if (first == null
+          && !customer.isSameMailbox(order.customerEmail())
+          && recovery.wasErasedAsFormer(customer)) {
+        order.restoreFirstAddress(order.erasedFirstAddress(events.namespace()));
+      }
     }
     return new Recorded<>(order, true);
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Reads rows of the shop's outbox once for any number of erasures, and then changes them. */
@@ -23,6 +24,8 @@ final class ErasurePass {
   private final long now;
   private final Set<String> erasedOrders;
   private final Set<String> erasedEmails;
+  private final Map<String, String> emailIds = new HashMap<>();
+  private final Map<Stored, String> missingIds = new HashMap<>();
   private final List<Stored> ofErased = new ArrayList<>();
   private final List<Stored> unfinishedOfOrders = new ArrayList<>(); // once for all erasures
   private final Set<String> mentionedOrders = new HashSet<>();
@@ -36,6 +39,8 @@ final class ErasurePass {
     now = rows.shop().inTransaction(time -> time);
     erasedOrders = kabar.sql(RowErasureSql.ERASED_ORDERS).query((row, _) -> row.getString(1)).set();
     erasedEmails = kabar.sql(RowErasureSql.ERASED_EMAILS).query((row, _) -> row.getString(1)).set();
+    RowCallbackHandler addIds = row -> emailIds.put(row.getString(1), row.getString(2));
+    kabar.sql(RowErasureSql.EMAIL_IDS).query(addIds);
   }
 
   /** Returns the completed requests. The others need another pass, because a row has changed. */
@@ -75,6 +80,10 @@ final class ErasurePass {
       }
       return;
     }
+    String ids = emailIds.get(row.email());
+    if (ids != null && row.isDone() && new PayloadAddresses(payload).lacksEmailIds()) {
+      missingIds.put(row, ids);
+    }
     List<AddressErasure> applicable = erasures.stream().filter(it -> covers(it, row)).toList();
     if (applicable.isEmpty()) {
       return;
@@ -111,6 +120,7 @@ final class ErasurePass {
   }
 
   private List<Request> erase() {
+    missingIds.forEach(changes::addEmailIds);
     long missed = ofErased.stream().filter(row -> !changes.close(row)).count();
     List<Request> completed =
         erasures.stream()

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -115,15 +116,29 @@ final class PayloadAddresses {
     }
     Map<String, String> values = identifyingValues(former, current, erased);
     Pattern mention = Pattern.compile(new StoredAddress(former.spellings()).pattern());
+    return write(
+        values,
+        piece ->
+            hasAtSign(piece) ? mention.matcher(normalized(piece)).replaceAll("erased") : piece);
+  }
+
+  boolean lacksEmailIds() {
+    return payload.isInMemory() && hasValue("key") && !hasValue(JsonBodies.ERASED_ADDRESSES);
+  }
+
+  /** Adds the ids of its email, which it cannot derive without the erased address. */
+  Optional<String> withEmailIds(String json) {
+    Map<String, String> values = identifyingValues();
+    set(values, JsonBodies.ERASED_ADDRESSES, json);
+    return write(values, piece -> piece);
+  }
+
+  private Optional<String> write(Map<String, String> values, UnaryOperator<String> otherText) {
     var result = new StringBuilder(payload.start().length + 1024);
     Consumer<String> copy =
         piece -> {
           if (result.length() < payload.partBytes()) { // escapes can triple the size
-            result.append(
-                Ascii.escape(
-                    hasAtSign(piece)
-                        ? mention.matcher(normalized(piece)).replaceAll("erased")
-                        : piece));
+            result.append(Ascii.escape(otherText.apply(piece)));
           }
         };
     int copied = 0;
@@ -141,13 +156,18 @@ final class PayloadAddresses {
         : Optional.empty();
   }
 
-  /** The JSON that takes the place of each field's value. */
-  private Map<String, String> identifyingValues(
-      EmailAddress former, EmailAddress current, ErasedAddress erased) {
+  private Map<String, String> identifyingValues() {
     Map<String, String> values = new HashMap<>();
     fields.forEach(
         (name, it) ->
             values.put(name, new String(payload.start(), it.from(), it.to() - it.from(), UTF_8)));
+    return values;
+  }
+
+  /** The JSON that takes the place of each field's value. */
+  private Map<String, String> identifyingValues(
+      EmailAddress former, EmailAddress current, ErasedAddress erased) {
+    Map<String, String> values = identifyingValues();
     PERSONS.stream()
         .filter(name -> addressIn(name).filter(former::isSameMailbox).isPresent())
         .forEach(name -> values.put(name, quoted(current.value())));
@@ -171,10 +191,11 @@ final class PayloadAddresses {
     return values;
   }
 
-  /** A field that the payload lacks follows the recipient. */
+  /** A field that the payload lacks follows the recipient, or else the key. */
   private void set(Map<String, String> values, String name, String json) {
     if (values.replace(name, json) == null) {
-      values.merge(recipientField, "," + quoted(name) + ":" + json, String::concat);
+      String preceding = fields.containsKey(recipientField) ? recipientField : "key";
+      values.merge(preceding, "," + quoted(name) + ":" + json, String::concat);
     }
   }
 

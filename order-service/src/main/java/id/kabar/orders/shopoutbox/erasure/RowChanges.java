@@ -8,6 +8,7 @@ import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Row;
 import java.sql.Types;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -52,6 +53,18 @@ record RowChanges(ErasableRows rows, Reports reports, AtomicInteger count, Set<O
                     .map(text -> rewrite(row, text))
                     .orElseGet(() -> blank(row, row.isDone() ? "done" : "failed")))
         .orElse(true);
+  }
+
+  /** Not counted, because it removes nothing, and no other change depends on it. */
+  void addEmailIds(Stored row, String ids) {
+    var uncounted = new RowChanges(rows, reports, new AtomicInteger(), new HashSet<>());
+    var _ =
+        rows.withPayload(
+            row.id(),
+            (_, payload) ->
+                new PayloadAddresses(payload)
+                    .withEmailIds(ids)
+                    .map(text -> uncounted.rewrite(row, text)));
   }
 
   private boolean rewrite(Stored row, String payload) {

@@ -23,6 +23,15 @@ final class RowErasureSql {
   static final String ERASED_EMAILS =
       "select kind || '/' || key from erased_order x join email_request e on e.id = x.order_id";
 
+  /** The emails whose ids may be derived from an erased former address, with those ids as JSON. */
+  static final String EMAIL_IDS =
+      """
+      select kind || '/' || key, json_build_array(id, event_id)
+      from email_request
+      where id = any(array(select email_id from email_redirect where former_emails::text like '%@kabar.invalid%'))
+         or order_id = any(array(select id from orders where former_emails is not null and former_emails::text like '%@kabar.invalid%'))
+      """;
+
   /** A redirected email comes before its order. */
   static final String OWNER =
       """

@@ -136,6 +136,10 @@ final class BatchRun {
     }
     try {
       byte[] payload = row.payload().get();
+      if (payload == null && row.orderNumber() != null) {
+        mark(Mark.withoutPayload(row)); // its rejected report stays, and may withhold emails
+        return Result.FINISHED;
+      }
       Outcome outcome =
           reports.apply(
               row.type(),
@@ -162,7 +166,8 @@ final class BatchRun {
         Instant.ofEpochMilli(taken.at() - (taken.lost() ? shopClockAhead : 0)),
         !taken.lost() || (taken.at() == row.createdAt() && taken.at() <= clock.now()),
         taken.lost(),
-        tableHasAllReports);
+        tableHasAllReports,
+        List.of());
   }
 
   private RelatedRow[] relatedTo(Row row, List<Row> pending) {

@@ -29,6 +29,7 @@ final class OpenCorrections {
       long createdMs,
       @Nullable Long processedMs,
       boolean failed,
+      long waitedMs,
       @Nullable String orderNumber) {}
 
   /** The {@link Row#sequence} of each waiting one, so that not every batch loads all payloads. */
@@ -70,7 +71,7 @@ final class OpenCorrections {
                     Ascii.unescape(requireNonNull(it.orderNumber())),
                     Kind.FAILED_CORRECTION,
                     () -> null,
-                    0))
+                    it.waitedMs()))
         .toList();
   }
 

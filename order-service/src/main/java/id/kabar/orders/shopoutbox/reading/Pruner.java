@@ -50,7 +50,7 @@ final class Pruner {
               List<Long> ids =
                   shop.lock(
                       page.stream()
-                          .filter(DoneRows.Done::hasPayload)
+                          .filter(DoneRows.Done::hasExpiringPayload)
                           .map(DoneRows.Done::id)
                           .toList());
               shop.batch(
@@ -60,7 +60,7 @@ final class Pruner {
                       .toList());
               // The cursor stops before a row that another transaction holds.
               return page.stream()
-                  .takeWhile(row -> !row.hasPayload() || ids.contains(row.id()))
+                  .takeWhile(row -> !row.hasExpiringPayload() || ids.contains(row.id()))
                   .toList();
             }));
   }

@@ -27,6 +27,7 @@ final class ChangeRowSql {
       """
       with known as (insert into applied_row values (:id, :due_ms) on conflict do nothing returning row_key)
       insert into shop_change (id, type, payload, lost) select row_key, :type, :payload, true from known
+      where cast(:payload as text) is not null
       on conflict do nothing
       """;
 

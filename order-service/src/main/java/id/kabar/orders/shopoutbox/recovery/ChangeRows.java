@@ -84,10 +84,11 @@ public class ChangeRows {
   private int insert(ShopConnection shop, long now) {
     var changes = kabar.sql(ChangeRowSql.TAKE_UNWRITTEN).param(now).query(Change.class).list();
     for (Change it : changes) {
-      String payload = settings.payloadRetention().isPositive() ? it.payload() : null;
+      boolean kept =
+          settings.payloadRetention().isPositive() || it.type().equals(ChangeType.ERASURE);
       shop.sql(ChangeRowSql.INSERT)
           .param(it.type())
-          .param(Ascii.escape(payload, Integer.MAX_VALUE))
+          .param(Ascii.escape(kept ? it.payload() : null, Integer.MAX_VALUE))
           .param(it.id())
           .param(Ascii.escape(it.orderNumber(), Row.ORDER_NUMBER_LENGTH))
           .param(now)

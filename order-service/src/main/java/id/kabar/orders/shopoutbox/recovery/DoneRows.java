@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.recovery;
 
+import id.kabar.orders.recovery.ChangeType;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
@@ -21,6 +22,11 @@ public final class DoneRows {
       boolean recorded,
       boolean hasPayload,
       @Nullable String changeId) {
+
+    /** The payload of an erasure has no address, and stays as long as its row. */
+    public boolean hasExpiringPayload() {
+      return hasPayload && !ChangeType.ERASURE.equals(type);
+    }
 
     String key() {
       return changeId == null ? Row.key(id, createdMs) : changeId;

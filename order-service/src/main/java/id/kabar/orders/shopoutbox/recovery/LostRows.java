@@ -81,7 +81,7 @@ public final class LostRows {
     long now = shop.inTransaction(time -> time);
     long since = requireNonNullElse(server.comparedMs(), 0L);
     if (since > 0 && since < now - retention) {
-      runInKabar(state::recordUntracedReport); // a lost server may have deleted done rows
+      runInKabar(state::recordExpiredRow); // a lost server may have deleted done rows
     }
     if (server.shopRestoredAt() != null) {
       markUnfinishedAsLost(shop, server.shopRestoredAt().toEpochMilli());
@@ -135,13 +135,16 @@ public final class LostRows {
       String key = Row.key(row.id(), row.createdMs());
       inKabar(() -> reports.rejectLost("correction", Ascii.unescape(number), key));
     }
+    if (!row.hasPayload()) {
+      runInKabar(state::recordExpiredRow);
+    }
     changes.addLost(shop, row.id());
   }
 
   private MapSqlParameterSource reopened(Done row) {
     String error = null;
     if (!row.hasPayload()) {
-      state.recordUntracedReport();
+      state.recordExpiredRow();
       String number = row.orderNumber() == null ? null : Ascii.unescape(row.orderNumber());
       error = reports.rejectLost(row.type(), number, row.key());
     }

@@ -57,6 +57,14 @@ public record Mark(
         rejection.dispute() ? DISPUTE : address);
   }
 
+  /**
+   * Keeps the sign of a dispute or of a correction's address, which only the payload could renew.
+   */
+  public static Mark withoutPayload(Row row) {
+    String error = "The row no longer has a payload. Retry it with its payload, or dismiss it.";
+    return new Mark(row, "failed", error, takenOf(row), 0, Math.min(row.waited(), 0));
+  }
+
   public static Mark postponed(Row row, String reason, long dueAt, long waited) {
     return new Mark(row, "waiting", reason, takenOf(row), dueAt, waited);
   }

@@ -48,7 +48,13 @@ public record Row(
     return key(id, createdAt);
   }
 
+  /** A retried correction, or a row without a payload, keeps its number unless it names another. */
   public Row withOrderNumber(@Nullable String number) {
+    if (number == null
+        && orderNumber != null
+        && (hasType("correction") || (payload != null && payload.get() == null))) {
+      return this;
+    }
     return new Row(
         id,
         createdAt,

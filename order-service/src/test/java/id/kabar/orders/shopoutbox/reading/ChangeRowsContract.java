@@ -1,10 +1,13 @@
 package id.kabar.orders.shopoutbox.reading;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
@@ -14,12 +17,14 @@ import id.kabar.testservers.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.annotation.DirtiesContext;
@@ -64,6 +69,8 @@ abstract class ChangeRowsContract {
   @Autowired private ShopOutboxDiagnostic doctor;
   @Autowired private ChangeRows changes;
   @Autowired private RowErasures erasures;
+  @Autowired private RecoveryState recovery;
+  @Autowired private Diagnostic restoreDiagnostic;
 
   private final String prefix = UUID.randomUUID() + "-";
   private ShopConnection connection;
@@ -414,17 +421,307 @@ abstract class ChangeRowsContract {
     assertThat(column("status")).containsExactly("done", "failed", "failed");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, ''",
+    "false, ''",
+    "true, typo",
+    "false, typo",
+    "true, second",
+    "false, second"
+  })
+  void recoveredRowsMayNameTheAddressOfAnyLostCorrection(
+      boolean orderIsInTheBackup, String erased) {
+    backUp();
+    place("A", "typo", true);
+    if (orderIsInTheBackup) {
+      backUp();
+    }
+    correct("A", "second");
+    correct("A", "ani");
+    if (!erased.isEmpty()) {
+      erase(erased, true);
+    }
+    insert(
+        "email",
+        "{'kind': 'notice', 'key': '#E', 'orderNumber': '#A', 'to': '#second@example.com'}");
+    pay("A", "second");
+    insert("cancellation", correction("A", "ani"));
+    drain();
+    List<String> events = events("A");
+    restore();
+
+    reader.poll(connection);
+    assertThat(list().get("recovering").asBoolean()).as("emails wait").isTrue();
+    drain();
+
+    assertThat(column("status")).containsOnly("done");
+    assertThat(address("A")).isEqualTo("ani");
+    assertThat(events("A")).hasSize(4).isEqualTo(events);
+    assertThat(list().get("eventIds").toString()).contains(events);
+    assertThat(ofEmail("recipient")).as("follows the order").isNull();
+    pay("A", "citra");
+    assertThat(column("status")).endsWith("failed");
+  }
+
   @Test
-  void rowsLoseTheirPayloadsAndAreDeletedLikeOthers() {
+  void addressOfALostCorrectionDisputesNoLaterCorrectionRow() {
+    backUp();
+    place("A", "typo", true);
+    correct("A", "second");
+    pay("A", "second");
+    insert("correction", correction("A", "ani"));
+    drain();
+    restore();
+
+    drain();
+
+    assertThat(column("status")).containsOnly("done");
+    assertThat(address("A")).isEqualTo("ani");
+  }
+
+  @Test
+  void addressOfAFailedCorrectionDisputesNoLaterCorrectionRow() {
+    backUp();
+    pay("A", "typo");
+    String event = event("A");
+    insert("correction", correction("A", "second").replace("}", ", 'unknown': 1}"));
+    restore();
+    drain();
+    insert("order", payment("A", "second"));
+    insert("correction", correction("A", "ani"));
+    api.post("/shop-outbox/retry", "", Shop.operator());
+
+    drain();
+
+    assertThat(event("A")).isEqualTo(event);
+    assertThat(address("A")).isEqualTo("ani");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60000, false", "3700000, true", "0, true"})
+  void oldRowIsLateByItsCountedWaitIfItHasOne(long waited, boolean late) {
+    insert("shipment", "{'orderNumber': '#unknown', 'reference': 'S'}");
+    drain();
+
+    shop().execute("update kabar_outbox set created_at = '2020-01-01', waited_ms = " + waited);
+
+    assertThat(view().get("late").asBoolean()).isEqualTo(late);
+    assertThat(view().at("/rows/0/status").asString()).isEqualTo("waiting");
+  }
+
+  @Test
+  void resentMessageKeepsItsIdsWithoutItsErasedRecipient() {
+    backUp();
+    String mime =
+        json("From: shop@example.com\r\nTo: #stranger@example.com\r\nSubject: Hi\r\n\r\nHi");
+    insert(
+        "email",
+        "{'key': '#E', 'reference': 'R', 'to': '#stranger@example.com', 'message': {'mime': '%s'}}"
+            .formatted(Base64.getEncoder().encodeToString(mime.getBytes(UTF_8))));
+    drain();
+    String ids = ofEmail("(id, event_id)");
+    api.post("/emails/" + ofEmail("id") + "/recipients", json("{'to': '#ani@example.com'}"));
+    erase("stranger", true);
+
+    for (int loss = 1; loss <= 2; loss++) {
+      restore();
+      drain();
+      erasures.finish(connection);
+
+      assertThat(ofEmail("(id, event_id)")).isEqualTo(ids);
+      assertThat(ofEmail("recipient")).contains("ani@");
+      assertThat(
+              ofEmail(
+                  "(select encode(content, 'escape') from attachment a where a.event_id = e.event_id)"))
+          .contains("Subject: Hi")
+          .doesNotContain("stranger");
+      assertThat(column("payload").toString()).doesNotContain("stranger");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void emailsOfAnOrderKeepTheirIdsWithoutItsFirstAddress(boolean orderIsInTheBackup) {
+    backUp();
+    pay("A", "stranger");
+    if (orderIsInTheBackup) {
+      backUp();
+    }
+    String email = "{'kind': 'notice', 'orderNumber': '#A', 'key': %s}";
+    insert("email", email.formatted("'#named', 'to': '#stranger@example.com'"));
+    insert("email", email.formatted("'#before'"));
+    correct("A", "ani");
+    erase("stranger", true);
+    insert("email", email.formatted("'#after'"));
+    drain();
+    List<String> events = events("A");
+    restore();
+
+    drain();
+
+    assertThat(events("A")).hasSize(4).isEqualTo(events);
+    assertThat(orders.columnsWith(prefix + "stranger")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 100", "true, 200", "false, 100"})
+  void erasureBlocksALostOrderUnderItsFormerAddress(boolean payLater, int total) {
+    backUp();
+    for (String order : List.of("A", "reused")) {
+      place(order, "typo", payLater);
+      correct(order, "ani");
+    }
+    erase("ani", false);
+    restore();
+
+    insert("payment", payment("A", "typo").replace(": 100", ": " + total));
+    pay("reused", "budi");
+    pay("own", "typo");
+
+    assertThat(List.of(address("A"), address("reused"), address("own")))
+        .containsExactly(ERASED, "budi", "typo");
+  }
+
+  @Test
+  void erasureOfVersion050BlocksALostOrderByItsEventId() {
+    backUp();
+    place("A", "typo", true);
+    String event = ofOrder("confirmation_event_id", "A");
+    correct("A", "ani");
+    erase("ani", false);
+    restore();
+    drain();
+    orders.execute(
+        "update repeated_erasure set event_ids = '{%1$s}' where '%1$s' = any(event_ids)"
+            .formatted(event));
+
+    pay("A", "typo");
+
+    assertThat(address("A")).isEqualTo(ERASED);
+  }
+
+  @Test
+  void repeatedRequestDoesNotBringAnErasedFormerAddressBack() {
+    backUp();
+    api.post("/payments", payment("A", "stranger"));
+    String event = event("A");
+    correct("A", "ani");
+    erase("stranger", true);
+    restore();
+    drain();
+
+    api.post("/payments", payment("A", "stranger"));
+
+    assertThat(orders.columnsWith(prefix + "stranger")).isEmpty();
+    assertThat(address("A")).isEqualTo("ani");
+    assertThat(event("A")).isEqualTo(event);
+    assertThat(api.post("/payments", payment("A", "stranger")).status()).isEqualTo(200);
+  }
+
+  @Test
+  void repeatedCorrectionShowsWhetherSupportRequestedIt() {
+    pay("A", "typo");
+    backUp();
+    api.post("/corrections", correction("A", "second"));
+    correct("A", "ani");
+    restore();
+
+    drain();
+
+    assertThat(
+            ofOrder(
+                "array(select requested_by from address_correction c where order_id = orders.id order by c.id)",
+                "A"))
+        .isEqualTo("{NULL,support}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"payment", "kabar-correction"})
+  void rowWithoutAPayloadLeavesOnlyItsOwnRestoreUnchecked(String type) {
+    orders.execute("update row_comparison set untraced_at = null");
+    backUp();
+    restore();
+    pay("A", "typo");
+    orders.execute("update outbox_audit set selected = '2025-01-01T00:00Z'");
+    backUp();
+    pay("B", "budi");
+    correct("A", "ani");
+    shop().execute("update kabar_outbox set payload = null where type = '" + type + "'");
+    restore();
+    drain();
+    JsonNode unchecked = view().get("unchecked");
+    assertThat(unchecked.get("from").asString()).startsWith("2026");
+
+    backUp();
+    restore();
+    drain();
+    assertThat(view().get("unchecked")).isEqualTo(unchecked);
+    assertThat(recovery.server().tableHasAllReports()).isFalse();
+
+    api.post("/shop-outbox/accept-restore", "", Shop.operator());
+    backUp();
+    restore();
+    drain();
+    assertThat(view().hasNonNull("unchecked")).isFalse();
+    assertThat(recovery.server().tableHasAllReports()).isTrue();
+  }
+
+  @Test
+  void doctorNamesAnUncheckedPeriodOnlyAfterTheComparison() {
+    backUp();
+    restore();
+    api.post("/payments", payment("A", "ani"));
+
+    assertThat(restoreDiagnostic.run().toString())
+        .contains("not compared")
+        .doesNotContain("--accept-restore");
+    drain();
+    assertThat(restoreDiagnostic.run().toString()).contains("--accept-restore");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"correction, not valid, ''", "correction, not valid, {}", "payment, citra, ''"})
+  void rowThatIsRetriedWithoutItsPayloadStillWithholdsItsOrder(
+      String type, String name, String payload) {
+    pay("A", "typo");
+    insert(type, payment("A", name));
+    drain();
+    shop().execute("update kabar_outbox set processed_at = '2020-01-01' where id = 2");
+    keepHouse();
+    assertThat(column("payload").getLast()).isNull();
+
+    assertThat(api.post("/shop-outbox/2/retry", payload, Shop.operator()).status()).isEqualTo(200);
+    for (String parcel : List.of("same batch", "later")) {
+      insert("shipment", "{'orderNumber': '#A', 'reference': '" + parcel + "'}");
+      drain();
+    }
+
+    assertThat(column("status")).containsExactly("done", "failed", "failed", "failed");
+    assertThat(ofOrder("cardinality(failed_corrections(order_number))", "A"))
+        .isEqualTo(type.equals("correction") ? "1" : "0");
+    api.post("/shop-outbox/2/dismiss", "", Shop.operator());
+    api.post("/shop-outbox/retry", "", Shop.operator());
+    drain();
+    assertThat(column("status")).containsOnly("done");
+  }
+
+  @Test
+  void onlyAnErasureKeepsItsPayloadUntilItsRowIsDeleted() {
     pay("A", "typo");
     pay("B", "budi");
+    orders.execute("update row_comparison set compared_ms = compared_ms - 3 * 86400000");
+    backUp();
     correct("A", "ani");
     erase("budi", false);
 
     shop().execute("update kabar_outbox set due_ms = due_ms - 2 * 86400000 - 1");
     ReflectionTestUtils.setField(ReflectionTestUtils.getField(reader, "withPayload"), "due", 0L);
     keepHouse();
-    assertThat(column("payload")).hasSize(4).containsOnlyNulls();
+    assertThat(column("payload").subList(0, 3)).containsOnlyNulls();
+    restore();
+    drain();
+    assertThat(address("B")).isEqualTo(ERASED);
 
     shop().execute("update kabar_outbox set due_ms = due_ms - 5 * 86400000");
     keepHouse();
@@ -523,6 +820,11 @@ abstract class ChangeRowsContract {
     drain();
   }
 
+  private void place(String order, String name, boolean payLater) {
+    insert("order", payment(order, name).replace("}", ", 'payLater': " + payLater + "}"));
+    drain();
+  }
+
   /** As support does. */
   private void correct(String order, String name) {
     String request = correction(order, name).replace("}", json(", 'requestedBy': 'support'}"));
@@ -579,6 +881,20 @@ abstract class ChangeRowsContract {
   private String ofOrder(String column, String order) {
     return orders
         .texts("select %s from orders where order_number = '%s'".formatted(column, prefix + order))
+        .getFirst();
+  }
+
+  private List<String> events(String order) {
+    return orders.texts(
+        json(
+            "select unnest(order_event_ids(id)) from orders where order_number = $$#"
+                + order
+                + "$$ order by 1"));
+  }
+
+  private String ofEmail(String column) {
+    return orders
+        .texts("select %s from email_request e where key = '%sE'".formatted(column, prefix))
         .getFirst();
   }
 
