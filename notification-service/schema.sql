@@ -309,6 +309,30 @@ begin
 	end;
 end $_$;
 
+CREATE FUNCTION public.email_outcome(email uuid) RETURNS TABLE(outcome text)
+    LANGUAGE sql STABLE
+    AS $$
+    select own.outcome
+    from with_resends(email) e
+    left join lateral (select * from processed_event where event_id = e.event_id offset 0) p on true
+    left join lateral (select * from dead_letter where event_id = e.event_id limit 1) d on true
+    cross join lateral (
+        select case when p.copy_of is not null then null
+                    when is_reported_failure(d.cause) and (d.state <> 'RESOLVED' or exists ( -- a resend has closed it
+                        select from resend where original_id = email and at > e.resent_at and at <= d.settled_at offset 0))
+                        then 'failed'
+                    when p.state in ('SENT', 'ERASED') then lower(p.state)
+                    -- Without a payload, the event was lost, and it is sent when the shop reports it again.
+                    when (select status from email_status(e.event_id)) = 'DISCARDED' and d.payload is distinct from ''
+                        then 'discarded'
+               end as outcome
+        offset 0) own
+    -- An original that the ledger has pruned may have been sent.
+    where e.event_id = email or own.outcome = 'sent' or exists (select from processed_event where event_id = email offset 0)
+    order by array_position('{sent, failed}', own.outcome), e.resent_at desc
+    limit 1
+$$;
+
 CREATE FUNCTION public.email_status(email uuid) RETURNS TABLE(status text)
     LANGUAGE sql STABLE
     AS $$
@@ -520,7 +544,8 @@ begin
     set state = 'SENT', owner = null, claim_expires_at = null, unsent_claim = null,
         unknown_since = null, unknown_provider = null, closed_at = null,
         provider = split_part(unknown_provider, '@', 1), provider_message_id = message,
-        sent_at = least(greatest(accepted_at, unknown_since, created_at), now())
+        sent_at = least(now(), greatest(accepted_at, unknown_since, (
+            select at from first_occurrence(coalesce(copy_of, event), least(created_at, paid_at)))))
     where event_id = event and state <> 'SENT';
     if not found then
         return false;
@@ -544,6 +569,15 @@ CREATE FUNCTION public.matching_dead_letters(with_cause text, in_state text, of_
       and (since is null or last_failed_at >= since)
       and (until is null or last_failed_at < until)
       and (ids is null or id = any(ids))
+$$;
+
+CREATE FUNCTION public.matching_dead_letters(with_cause text, in_state text, of_order uuid, of_types text[], since timestamp with time zone, until timestamp with time zone, ids bigint[], copies boolean) RETURNS TABLE(id bigint, last_failed_at timestamp with time zone)
+    LANGUAGE sql STABLE
+    AS $$
+    select *
+    from matching_dead_letters(with_cause, in_state, of_order, of_types, since, until, ids) m
+    where copies is null or copies = exists (
+        select from dead_letter d join processed_event p using (event_id) where d.id = m.id and p.copy_of is not null offset 0)
 $$;
 
 CREATE FUNCTION public.message_bytes(payload bytea) RETURNS bigint
@@ -784,33 +818,69 @@ begin
     return changed;
 end $$;
 
+CREATE FUNCTION public.settle_as_sent(original uuid, latest uuid, in_row text, lost_until timestamp with time zone) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+declare
+    in_ledger constant text := (select outcome from email_outcome(original));
+    failure constant dead_letter := (
+        select d from dead_letter d where reference = 'event:' || latest and is_reported_failure(cause));
+begin
+    if in_ledger = in_row then
+        if in_row = 'failed' then
+            insert into finished_email (event_id) values (original); -- outranks "sent" in a duplicate row
+            perform settle_by_attention(latest, 'BOUNCED'); -- a resend may be waiting
+        end if;
+        return;
+    end if;
+
+    -- Each of the two outcomes can follow the other, so the ledger's stays if the row cannot have had it.
+    if in_ledger in ('sent', 'failed') and (latest <> original or failure.id is not null) then
+        if failure.last_failed_at > lost_until
+           or exists (select from finished_email join with_resends(original) using (event_id)) then
+            insert into finished_email (event_id) values (original);
+            return;
+        end if;
+    end if;
+
+    if mark_sent_by_evidence(latest, '', 'epoch') then
+        update processed_event
+        set warnings = 'This is the earliest possible time. After a restore, only the shop''s outbox shows that the email or a resend of it was sent.'
+        where event_id = latest;
+    end if;
+    if in_row = 'failed' then
+        perform open_dead_letter(latest, order_id, 'BOUNCED', 'According to the shop''s outbox, the email failed after it was sent',
+                                 1, now(), now(), reopen => true)
+        from processed_event where event_id = latest;
+    elsif failure.id is not null then
+        -- The dead letter keeps the failure's text. With its report, the email would still count as undelivered.
+        delete from delivery_report where id = any(array(select id from standing_failure where event_id = latest));
+        update dead_letter set state = 'RESOLVED', settled_at = now() where id = failure.id;
+        update processed_event
+        set warnings = concat_ws(E'\n', warnings, 'It failed, and according to the shop''s outbox was resent or delivered before a restore.')
+        where event_id = latest;
+    end if;
+end $$;
+
 CREATE FUNCTION public.settle_by_attention(event uuid, reason_in_row text) RETURNS void
     LANGUAGE plpgsql
     AS $$
 declare
     entry constant processed_event := (select p from processed_event p where event_id = event);
     letter constant dead_letter := (select d from dead_letter d where reference = 'event:' || event);
-    queued constant boolean := exists (select from inbox where event_id = event);
 begin
-    if entry.event_id is null then
-        return;
-    end if;
-    -- The next posts correct the row if the ledger knows better.
-    insert into finished_email (event_id) values (event);
-    insert into attention_outcome values (event, reason_in_row) on conflict (event_id) do update set reason = excluded.reason;
-
     -- A dead letter is newer than its row if the ledger has lost nothing of it, or an operator has forced a replay since.
     if entry.state in ('SENT', 'ERASED') or letter.id is not null and (entry.unknown_since is null or not exists (
         select from possibly_sent_since(event, least(coalesce(entry.paid_at, '-infinity'), entry.received_at)))) then
         return;
     end if;
 
-    if queued then
+    if exists (select from inbox where event_id = event) then
         update processed_event set unknown_since = least(paid_at, now()), unknown_provider = 'unknown'
         where event_id = event and unknown_since is null;
         perform withdraw_email(event, 'OUTCOME_UNKNOWN', format(
-            'According to the shop''s outbox, the email needed a person (%s) before a restore. It may have been sent since',
-            reason_in_row), reopen => true)
+            'According to the shop''s outbox, the email needed a person (%s) before a restore. It may have been sent since. '
+            'Check its address, because a resend to another one may be lost', reason_in_row), reopen => true)
         from processed_event where event_id = event and state in ('UNSENT', 'SENDING') for update;
         update dead_letter set reason = 'RECORD_LOST' where event_id = event and state = 'OPEN';
     elsif letter.state = 'OPEN' and letter.cause <> 'OUTCOME_UNKNOWN' then
@@ -826,25 +896,35 @@ CREATE FUNCTION public.settle_by_outcome() RETURNS trigger
 declare
     event constant uuid := new.event_id;
     outcomes constant text[] := array(select outcome from restored_outcome where event_id = event);
-    letter dead_letter;
+    lost timestamptz;
+    latest uuid;
 begin
     if outcomes = '{}' then
         return null;
     end if;
     perform add_waiting_to_ledger(event);
-    delete from restored_outcome where event_id = event and exists (select from processed_event where event_id = event);
-    select * into letter from dead_letter where reference = 'event:' || event;
+    if not exists (select from processed_event where event_id = event) then
+        return null;
+    end if;
+    delete from restored_outcome where event_id = event;
+    -- The row says nothing new about a resend that follows the lost period.
+    lost := (select coalesce(lost_until, '-infinity') from ledger_checkpoint where only_row);
+    latest := (select event_id from with_resends(event) where resent_at <= lost order by resent_at desc limit 1);
+    perform add_waiting_to_ledger(latest);
+
     if outcomes && '{sent, failed}' then
-        perform mark_sent_by_evidence(event, '', 'epoch');
-        perform open_dead_letter(event, order_id, 'BOUNCED', 'According to the shop''s outbox, the email failed after it was sent',
-                                 1, now(), now(), reopen => not is_reported_failure(letter.cause))
-        from processed_event where event_id = event and 'failed' = any(outcomes);
+        perform settle_as_sent(event, latest, case when 'failed' = any(outcomes) then 'failed' else 'sent' end, lost);
     elsif 'erased' = any(outcomes) then
         perform mark_erased(array[event]);
     elsif 'discarded' <> all(outcomes) then
-        perform settle_by_attention(event, split_part(outcomes[1], ' ', 2));
-    elsif letter.state is distinct from 'DISCARDED'
+        -- The next posts correct the row if the ledger knows better.
+        insert into finished_email (event_id) values (event);
+        insert into attention_outcome values (event, split_part(outcomes[1], ' ', 2))
+        on conflict (event_id) do update set reason = excluded.reason;
+        perform settle_by_attention(latest, split_part(outcomes[1], ' ', 2));
+    elsif not exists (select from dead_letter where event_id = event and state = 'DISCARDED')
           and exists (select from processed_event where event_id = event and state in ('UNSENT', 'SENDING')) then
+        -- Never a resend, which may have followed the discard.
         perform withdraw_email(event, 'WITHDRAWN', 'discarded before a restore', reopen => false);
         perform discard_dead_letters(array(select id from dead_letter where event_id = event),
                                      'notification-service', 'discarded according to the shop''s outbox', withdrawn => true);
@@ -942,6 +1022,14 @@ begin
     where tg_table_name = 'ledger_checkpoint' or (wanted_at is null and read_on is distinct from ledger_server());
     return null;
 end $$;
+
+CREATE FUNCTION public.with_resends(email uuid) RETURNS TABLE(event_id uuid, resent_at timestamp with time zone)
+    LANGUAGE sql STABLE
+    AS $$
+    select email, cast('-infinity' as timestamptz)
+    union all
+    select event_id, at from resend where original_id = email
+$$;
 
 CREATE FUNCTION public.withdraw_email(event uuid, cause text, detail text, reopen boolean) RETURNS boolean
     LANGUAGE plpgsql

@@ -3,6 +3,8 @@ delete from processed_event
 where state <> 'SENDING' and event_id = any(array(
     (select event_id from processed_event p
      where state = 'SENT' and sent_at < now() - cast(:retention as interval)
+       -- After a restore, Kafka's record can be much newer than the send.
+       and (provider_message_id <> '' or created_at < now() - cast(:retention as interval))
        -- Only this row tells a bounced copy from the customer's email.
        and (copy_of is null or not exists (select from dead_letter where event_id = p.event_id offset 0))
      order by sent_at

@@ -6,13 +6,8 @@ with finished as (
       and (select verified and wanted_at is null from ledger_state, outcome_recovery)
     returning event_id
 )
-select f.event_id,
-       case when p.copy_of is not null or exists (select from resend where event_id = f.event_id offset 0) then null
-            when is_reported_failure(d.cause) and (d.state <> 'RESOLVED' or is_resent(f.event_id)) then 'failed'
-            when p.state in ('SENT', 'ERASED') then lower(p.state)
-            -- Without a payload, the event was lost, and it is sent when the shop reports it again.
-            when (select status from email_status(f.event_id)) = 'DISCARDED' and d.payload is distinct from '' then 'discarded'
-       end as outcome
+select original as event_id,
+       (select outcome from email_outcome(original) where original is distinct from r.event_id) as outcome
 from finished f
-left join lateral (select * from processed_event where event_id = f.event_id offset 0) p on true
-left join lateral (select * from dead_letter where event_id = f.event_id limit 1) d on true
+left join lateral (select * from resend where event_id = f.event_id offset 0) r on true
+cross join coalesce(r.original_id, f.event_id) as original

@@ -17,8 +17,10 @@ import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.Erased;
 import id.kabar.notification.orderservice.GivenClient;
 import id.kabar.notification.orderservice.OrderServiceClient;
+import id.kabar.notification.redelivery.Redeliveries;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
+import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.Database;
 import java.time.Duration;
 import java.time.Instant;
@@ -451,6 +453,179 @@ class ShopOutcomesIT {
 
     store.claimOnly(email);
     assertPostsAttention("cleared");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "send bounce resend,                    failed,",
+    "send bounce resend reject,             failed,",
+    "send bounce resend discard,            failed,",
+    "send bounce resend send,               sent,",
+    "send bounce resend send bounce,        failed,",
+    "send bounce resend reject resend send, sent,",
+    "send resend send bounce,               sent,",
+    "send resend reject,                    sent,",
+    "send resend discard,                   sent,",
+    "send bounce deliver resend discard,    sent,",
+    "reject resend,                         ,          REJECTED",
+    "reject resend reject resend,           ,          REJECTED",
+    "reject resend timeout,                 ,          OUTCOME_UNKNOWN",
+    "timeout resend reject,                 ,          OUTCOME_UNKNOWN",
+    "reject resend send,                    sent,",
+    "reject resend send bounce,             failed,",
+    "reject resend discard,                 discarded,",
+    "discard resend send,                   sent,"
+  })
+  void outcomeCoversTheResendsOfItsEmail(String history, String outcome, String reason) {
+    assertThat(play(history)).isEqualTo(outcome == null ? Map.of() : Map.of(id(email), outcome));
+    assertThat(postedAttention())
+        .isEqualTo(Stream.ofNullable(reason).map(it -> id(email) + " " + it).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "wait,                      sent,",
+    "send,                      sent,",
+    "send bounce,               sent,",
+    "send bounce dismiss,       sent,",
+    "send bounce resend,        sent,",
+    "send bounce resend reject, sent,",
+    "reject,                    sent,",
+    "reject resend,             sent,",
+    "wait,                      failed,    BOUNCED",
+    "send,                      failed,    BOUNCED",
+    "send bounce,               failed,    BOUNCED",
+    "send bounce deliver,       failed,    BOUNCED",
+    "send bounce resend,        failed,    OUTCOME_UNKNOWN",
+    "send bounce resend send,   failed,    BOUNCED",
+    "reject resend,             failed,    BOUNCED",
+    "reject resend,             attention, OUTCOME_UNKNOWN"
+  })
+  void restoreSendsNothingAndListsOnlyWhatNoResendHasSettled(
+      String inBackup, String outcome, String openCause) {
+    play(inBackup);
+    if (outcome.equals("attention")) {
+      tableHasAttentionAnd();
+    } else {
+      tableHas(outcome);
+    }
+
+    rewind();
+    restored.read();
+
+    assertThat(store.texts("select event_id from inbox")).isEmpty();
+    assertThat(
+            store.texts(
+                "select cause from dead_letter where state = 'OPEN' and not is_resent(event_id)"))
+        .isEqualTo(Stream.ofNullable(openCause).toList());
+    store.run("insert into finished_email (event_id) values (?)", id(email));
+    assertThat(posted().getOrDefault(id(email), "attention"))
+        .as("for the next restore")
+        .isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"send bounce, sent, failed", "send bounce resend send, failed, sent"})
+  void unpostedOutcomeIsNewerThanItsRow(String inBackup, String inRow, String outcome) {
+    play(inBackup);
+    store.run("insert into finished_email (event_id) values (?)", id(email));
+    tableHas(inRow);
+
+    rewind();
+    restored.read();
+
+    assertThat(posted()).isEqualTo(Map.of(id(email), outcome));
+  }
+
+  /** Version 0.5.0 wrote "discarded" for an email that a resend had replaced. */
+  @ParameterizedTest
+  @CsvSource({"send resend, sent", "reject resend, discarded"})
+  void outcomeOfTheOriginalDoesNotCloseItsWaitingResend(String inBackup, String outcome) {
+    play(inBackup);
+    tableHas(outcome);
+
+    rewind();
+    restored.read();
+
+    assertThat(store.texts("select event_id from inbox")).hasSize(1);
+  }
+
+  @Test
+  void settledEmailIsDatedAtItsRowAndItsCopyStaysInDoubt() {
+    NewEmail copy = GivenStore.shopCopyOf(email);
+    store.possiblySent.remember(id(email), Instant.parse("2020-01-02T03:04:05Z"));
+    tableHas("sent");
+    rewind();
+    restored.read();
+
+    store.enqueue(email, copy);
+
+    assertThat(
+            store.texts(
+                "select concat(sent_at at time zone 'UTC', ' ', warnings) from processed_event where state = 'SENT'"))
+        .singleElement()
+        .asString()
+        .startsWith("2020-01-02 03:04:05")
+        .contains("earliest possible time");
+    assertThat(store.claimOnly(copy).unknown()).isNotNull();
+  }
+
+  /** Applies each word to the email or its latest resend, and returns the last posted outcomes. */
+  private Map<UUID, String> play(String history) {
+    Map<UUID, String> outcomes = new HashMap<>();
+    NewEmail latest = email;
+    store.enqueue(email);
+    for (String step : history.split(" ", -1)) {
+      String ofLatest = " from processed_event where event_id = '" + id(latest) + "'";
+      switch (step) {
+        case "wait" -> {}
+        case "send" -> store.markSent(store.claimOnly(latest));
+        case "reject" -> store.deadLetter(store.claimOnly(latest), Cause.REJECTED);
+        case "timeout" -> store.deadLetter(store.claimOnly(latest), Cause.OUTCOME_UNKNOWN);
+        case "discard" -> store.waiting.discard(id(latest), "ani", "test");
+        case "dismiss" ->
+            store.texts(
+                "select discard_dead_letters(array(select id from dead_letter), 'ani', 'called')");
+        case "bounce" ->
+            store.texts(
+                "select open_dead_letter(event_id, order_id, 'BOUNCED', '', 1, now(), now(), true)"
+                    + ofLatest);
+        case "deliver" -> store.texts("select resolve_dead_letters(array[event_id])" + ofLatest);
+        case "resend" -> latest = resend();
+        default -> throw new IllegalArgumentException(step);
+      }
+      outcomes.putAll(posted());
+    }
+    return outcomes;
+  }
+
+  private NewEmail resend() {
+    UUID order = email.envelope().orderId();
+    NewEmail resend = GivenStore.email(order, email.envelope().type(), email.position());
+    store.statements.query(
+        SqlFile.read(Redeliveries.class, "record-resend.sql"),
+        Map.of(
+            "event",
+            id(resend),
+            "order",
+            order,
+            "original",
+            id(email),
+            "operator",
+            "ani",
+            "reason",
+            "typo",
+            "recipient",
+            "b***@example.com",
+            "redirected",
+            true,
+            "supersedes",
+            store.texts("select id from dead_letter").stream()
+                .map(Long::valueOf)
+                .toArray(Long[]::new)),
+        (row, _) -> row.getInt(1));
+    store.enqueue(resend);
+    return resend;
   }
 
   private static void fail(NewEmail email, Cause cause) {
