@@ -35,6 +35,7 @@ function filterInWords(wanted) {
   if (wanted.cause) words.push('with the cause “' + CAUSES[wanted.cause] + '”');
   if (wanted.orderId) words.push('of order ' + wanted.orderId);
   if (wanted.kind) words.push('of the kind “' + wanted.kind + '”');
+  if ('copies' in wanted) words.push(wanted.copies ? 'among the shop’s copies' : 'without the shop’s copies');
   if (wanted.since) words.push('that failed since ' + formatTime(wanted.since));
   if (wanted.until) words.push('that failed before ' + formatTime(wanted.until));
   return words.join(', ');
@@ -142,7 +143,7 @@ function showLetters(letters, more) {
     item.querySelector('.failure').textContent = letter.detail;
     item.querySelector('.clues').textContent = isUnknown(letter) ? logClues(letter).filter(Boolean).join(' · ') : '';
     item.querySelector('.check').hidden = !isUnknown(letter);
-    item.querySelector('.customer').textContent = [letter.customer, letter.kind, !letter.standalone && letter.key].filter(Boolean).join(' · ');
+    item.querySelector('.customer').textContent = [letter.customer, letter.kind, letter.copy && 'shop’s copy', !letter.standalone && letter.key].filter(Boolean).join(' · ');
     item.querySelector('.retry').textContent = retryOf(letter);
     item.querySelector('.state').textContent = STATES[letter.state];
     item.querySelector('.state').className = 'state ' + letter.state;
@@ -188,7 +189,7 @@ async function load(get) {
 
 function bulkFilter() {
   const { state, ...wanted } = filter();
-  return withOrderId(wanted);
+  return withOrderId(wanted.copies ? { ...wanted, copies: wanted.copies === 'true' } : wanted);
 }
 
 byId('replay-all').addEventListener('click', async () => {

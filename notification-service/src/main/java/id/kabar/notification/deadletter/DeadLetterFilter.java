@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind matches the order events and the requested emails of that kind
  * @param since the last failure was then or later
  * @param until the last failure was before then
+ * @param copies true for only the shop's copies, false for all other emails
  */
 public record DeadLetterFilter(
     @Nullable Cause cause,
@@ -28,7 +29,8 @@ public record DeadLetterFilter(
     @Nullable String kind,
     @Nullable Instant since,
     @Nullable Instant until,
-    @Nullable List<Long> ids) {
+    @Nullable List<Long> ids,
+    @Nullable Boolean copies) {
 
   private static final int MAX_LISTED_IDS = 20;
 
@@ -40,7 +42,8 @@ public record DeadLetterFilter(
 
   /** Restricts the filter to the state OPEN. */
   DeadLetterFilter unresolved() {
-    return new DeadLetterFilter(cause, DeadLetter.State.OPEN, orderId, kind, since, until, ids);
+    return new DeadLetterFilter(
+        cause, DeadLetter.State.OPEN, orderId, kind, since, until, ids, copies);
   }
 
   /** The arguments of the SQL function {@code matching_dead_letters}. */
@@ -53,6 +56,7 @@ public record DeadLetterFilter(
     parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
     parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
     parameters.put("ids", ids == null ? null : ids.toArray(Long[]::new));
+    parameters.put("copies", copies);
     return parameters;
   }
 
@@ -63,6 +67,7 @@ public record DeadLetterFilter(
     restrictions.put("cause ", cause);
     restrictions.put("order ", orderId);
     restrictions.put("kind ", kind);
+    restrictions.put("copies ", copies);
     restrictions.put("since ", since);
     restrictions.put("until ", until);
     restrictions.put("ids ", ids == null || ids.size() > MAX_LISTED_IDS ? null : ids);

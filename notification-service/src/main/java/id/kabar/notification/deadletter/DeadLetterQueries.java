@@ -38,6 +38,8 @@ public class DeadLetterQueries {
   private static final String CONTENT =
       "select record_key, payload, headers from dead_letter where id = :id";
 
+  private static final String COPY_OF =
+      "select copy_of from processed_event where event_id = ? and copy_of is not null";
   private static final String CAUSES =
       "select cause, state, count(*) from dead_letter group by cause, state order by cause, state";
 
@@ -130,6 +132,11 @@ public class DeadLetterQueries {
 
   public DeadLetterContent content(long id) {
     return jdbc.sql(CONTENT).param("id", id).query(DeadLetterContent.class).single();
+  }
+
+  /** Returns the original if this email is a shop's copy. */
+  public Optional<UUID> copyOf(UUID email) {
+    return jdbc.sql(COPY_OF).param(email).query(UUID.class).optional();
   }
 
   /** Counts dead letters by cause and state. */

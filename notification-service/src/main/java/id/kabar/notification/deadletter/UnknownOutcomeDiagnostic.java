@@ -20,7 +20,7 @@ record UnknownOutcomeDiagnostic(DeadLetterQueries queries) implements Diagnostic
     long open =
         queries.countUnresolved(
             new DeadLetterFilter(
-                Cause.OUTCOME_UNKNOWN, DeadLetter.State.OPEN, null, null, null, null, null));
+                Cause.OUTCOME_UNKNOWN, DeadLetter.State.OPEN, null, null, null, null, null, null));
     return open == 0
         ? List.of()
         : List.of(

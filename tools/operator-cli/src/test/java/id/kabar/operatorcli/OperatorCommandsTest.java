@@ -38,6 +38,8 @@ class OperatorCommandsTest {
           dead-letters replay --all --force --reason=moved | POST /dead-letters/replay {"dryRun":false,"force":true,"reason":"moved"}
           dead-letters replay --kind=low-stock           | POST /dead-letters/replay {"dryRun":false,"kind":"low-stock"}
           dead-letters arrived 7 9 --reason=logged       | POST /dead-letters/arrived {"dryRun":false,"ids":[7,9],"reason":"logged"}
+          dead-letters arrived --copies          | POST /dead-letters/arrived {"copies":true,"dryRun":false}
+          dead-letters list --copies=false       | GET /dead-letters?copies=false&limit=50
           dead-letters cancel 3                  | POST /dead-letters/jobs/3/cancel {}
           outbox pause --reason=moving           | POST /outbox/pause {"reason":"moving"}
           outbox retry --type=OrderPaid --all    | POST /outbox/parked/retry {"all":true,"dryRun":false,"eventType":"OrderPaid"}
@@ -61,6 +63,7 @@ class OperatorCommandsTest {
     "dead-letters replay --force --reason moved, Select dead letters",
     "dead-letters replay --all --force, --reason",
     "dead-letters arrived, Select dead letters",
+    "dead-letters arrived --copies=false, Select dead letters",
     "dead-letters discard --all, --reason"
   })
   void rejectsIncompleteCommandsWithoutARequest(String words, String missing) throws IOException {
@@ -139,6 +142,35 @@ class OperatorCommandsTest {
             "Message-ID: <e-1@shop.example>",
             "together with the recipient",
             "Time of its row: 2026-11-30T11:59:58Z");
+  }
+
+  @Test
+  void copiesAreListedAfterTheCustomersEmails() throws IOException {
+    String page =
+        """
+        {"letters":[{"id":8,"state":"OPEN","cause":"OUTCOME_UNKNOWN","copy":true,"customer":"b***@shop.example"},
+          {"id":7,"customer":"a***@example.com"}]}
+        """;
+
+    assertThat(output(page, "dead-letters", "list"))
+        .containsSubsequence(
+            "a***@example.com", "The shop's copies", "b***@shop.example", "arrived --copies");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"dryRun":false,"matched":2,"arrived":2,"notLookedAt":0} | Recorded as arrived: 2 of 2 matching open dead letters.
+          {"dryRun":true,"matched":2,"arrived":2,"notLookedAt":0}  | Would be recorded as arrived: 2 of 2
+          {"dryRun":false,"matched":7,"arrived":2,"notLookedAt":4} | Skipped, because their outcome is known: 1.
+          {"dryRun":false,"matched":7,"arrived":2,"notLookedAt":4} | Beyond the limit: 4.
+          """)
+  void arrivalsAreReportedInSentences(String response, String sentence) throws IOException {
+    assertThat(output(response, "dead-letters", "arrived", "--all"))
+        .contains(sentence)
+        .doesNotContain("notLookedAt");
   }
 
   @Test

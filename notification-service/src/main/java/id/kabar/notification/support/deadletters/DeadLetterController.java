@@ -74,10 +74,11 @@ class DeadLetterController {
       @RequestParam @Nullable String kind,
       @RequestParam @Nullable Instant since,
       @RequestParam @Nullable Instant until,
+      @RequestParam @Nullable Boolean copies,
       @RequestParam @Nullable Long after,
       @RequestParam(defaultValue = "50") int limit) {
     Problems.within("limit", limit, MAX_PAGE_SIZE);
-    var filter = new DeadLetterFilter(cause, state, orderId, kind, since, until, null);
+    var filter = new DeadLetterFilter(cause, state, orderId, kind, since, until, null, copies);
     List<DeadLetter> found = queries.list(filter, after, limit);
     return new Page(summaries.of(found), found.size() < limit ? null : found.getLast().id());
   }

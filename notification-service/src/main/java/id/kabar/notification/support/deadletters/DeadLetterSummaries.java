@@ -73,9 +73,24 @@ public class DeadLetterSummaries {
           lookups = e.isPermanent() ? lookups : MAX_LOOKUPS;
         }
       }
-      summaries.add(summary);
+      summaries.add(withRecipientOfCopy(summary));
     }
     return summaries;
+  }
+
+  /** A bounced copy has no payload, so its address comes from the settings. */
+  private DeadLetterSummary withRecipientOfCopy(DeadLetterSummary summary) {
+    UUID email = summary.letter().eventId();
+    UUID original = email == null ? null : queries.copyOf(email).orElse(null);
+    if (email == null || original == null) {
+      return summary;
+    }
+    String to = StoredEvent.of(queries.content(summary.letter().id()).payload()).text("copyTo");
+    if (to == null) {
+      to =
+          kinds.copyRecipient(Objects.requireNonNull(summary.kind()), email, original).orElse(null);
+    }
+    return summary.asCopyTo(to == null ? null : MaskedAddress.of(to));
   }
 
   private DeadLetterSummary lookUp(DeadLetterSummary known, UUID event, UUID aggregate) {
@@ -93,6 +108,7 @@ public class DeadLetterSummaries {
           email.key(),
           email.orderId() == null,
           email.orderNumber(),
+          false,
           MaskedAddress.of(email.to()),
           known.messageId());
     }
@@ -103,6 +119,7 @@ public class DeadLetterSummaries {
         known.key(),
         false,
         order.orderNumber(),
+        false,
         requested ? null : MaskedAddress.of(order.customerEmail()),
         known.messageId());
   }
@@ -121,6 +138,7 @@ public class DeadLetterSummaries {
         requested ? event.text("key") : null,
         event.isStandalone(),
         event.text("orderNumber"),
+        false,
         address == null || address.equals(OrderService.WITHHELD) ? null : MaskedAddress.of(address),
         messageId(deadLetter, event.content(), kinds.brandOf(type, event)));
   }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind such as {@code receipt}; null if the record has no known type
  * @param key the shop's key of a requested email
  * @param standalone whether the email is known to have no order; {@code orderId} is then its own id
+ * @param copy whether it is the shop's copy of an email
  * @param customer the recipient, masked
  * @param messageId what to search a mail server's log for; only for an unknown outcome of this
  *     event
@@ -20,5 +21,12 @@ record DeadLetterSummary(
     @Nullable String key,
     boolean standalone,
     @Nullable String orderNumber,
+    boolean copy,
     @Nullable String customer,
-    @Nullable String messageId) {}
+    @Nullable String messageId) {
+
+  DeadLetterSummary asCopyTo(@Nullable String recipient) {
+    return new DeadLetterSummary(
+        letter, kind, key, standalone, orderNumber, true, recipient, messageId);
+  }
+}

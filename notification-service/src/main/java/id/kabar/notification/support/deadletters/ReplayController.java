@@ -82,6 +82,7 @@ class ReplayController {
       @Nullable Instant since,
       @Nullable Instant until,
       @Nullable List<Long> ids,
+      @Nullable Boolean copies,
       @Nullable Integer limit,
       @Nullable Integer perSecond,
       @Nullable Boolean force,
@@ -89,7 +90,7 @@ class ReplayController {
       @Nullable Boolean dryRun) {
 
     DeadLetterFilter filter() {
-      return new DeadLetterFilter(cause, state, orderId, kind, since, until, ids);
+      return new DeadLetterFilter(cause, state, orderId, kind, since, until, ids, copies);
     }
 
     boolean isForced() {

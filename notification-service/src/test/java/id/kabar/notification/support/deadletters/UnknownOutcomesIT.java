@@ -70,6 +70,26 @@ class UnknownOutcomesIT extends RunningService {
   }
 
   @Test
+  void copiesAreSelectedApartAndNeverShowTheCustomersAddress() {
+    UUID original = unknownOutcome();
+    UUID copy = unknownOutcome();
+    jdbc.sql("update processed_event set copy_of = ? where event_id = ?")
+        .params(original, copy)
+        .update();
+
+    assertThat(get("/dead-letters?copies=false").findValuesAsString("eventId"))
+        .contains(original.toString())
+        .doesNotContain(copy.toString());
+    JsonNode listed = get("/dead-letters?copies=true").at("/letters/0");
+    assertThat(listed.required("copy").asBoolean()).isTrue();
+    assertThat(listed.hasNonNull("customer")).as("no address is configured").isFalse();
+
+    post("/dead-letters/arrived", "{\"copies\":true}").expect(200);
+
+    assertThat(List.of(original, copy)).map(this::stateOf).containsExactly("UNSENT", "SENT");
+  }
+
+  @Test
   void waitingEmailsThatMayHaveBeenSentAreCountedWhileSendingIsPaused() {
     post("/provider/pause", "{\"reason\":\"test\"}").expect(200);
     UUID fresh = UUID.randomUUID();

@@ -5,6 +5,7 @@ import static id.kabar.operatorcli.output.Table.shortened;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import java.util.Iterator;
+import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -18,7 +19,30 @@ public final class DeadLetterList {
   private DeadLetterList() {}
 
   static void print(JsonNode page) {
-    JsonNode letters = page.path("letters");
+    List<JsonNode> copies = letters(page, true);
+    List<JsonNode> others = letters(page, false);
+    if (copies.isEmpty() || !others.isEmpty()) {
+      printTable(others);
+    }
+    if (!copies.isEmpty()) {
+      Terminal.title("The shop's copies");
+      printTable(copies);
+      Terminal.info(
+          "To settle all copies at once: `dead-letters arrived --copies`, or `replay` or `discard` with that option.");
+    }
+    if (page.hasNonNull("next")) {
+      Terminal.info("Next page: --after %s", Table.text(page, "next"));
+    }
+  }
+
+  private static List<JsonNode> letters(JsonNode page, boolean copies) {
+    return page.path("letters")
+        .valueStream()
+        .filter(letter -> letter.path("copy").asBoolean(false) == copies)
+        .toList();
+  }
+
+  private static void printTable(List<JsonNode> letters) {
     Table table = new Table("ID", "STATE", "CAUSE", "LAST FAILED", "KIND", "ORDER OR KEY");
     for (JsonNode letter : letters) {
       String subject =
@@ -46,8 +70,6 @@ public final class DeadLetterList {
     }
     if (letters.isEmpty()) {
       Terminal.info("(none)");
-    } else if (page.hasNonNull("next")) {
-      Terminal.info("Next page: --after %s", Table.text(page, "next"));
     }
   }
 

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -142,6 +143,11 @@ public final class DeadLetters implements Callable<Integer> {
     @Nullable String kind;
 
     @Option(
+        names = "--copies",
+        description = "Only the shop's copies; `--copies=false` omits them.")
+    @Nullable Boolean copies;
+
+    @Option(
         names = "--since",
         description = "Failed at or after this time: " + PointInTime.EXAMPLES + ".")
     @Nullable Instant since;
@@ -206,11 +212,14 @@ public final class DeadLetters implements Callable<Integer> {
 
     /** Prints the last response, and returns the exit code for the service's first one. */
     final int post(
-        OperatorCall call, String route, BiFunction<ServiceClient, JsonNode, JsonNode> followUp) {
+        OperatorCall call,
+        String route,
+        BiFunction<ServiceClient, JsonNode, JsonNode> followUp,
+        Consumer<JsonNode> asText) {
       try (Deployment deployment = call.deployment()) {
         ServiceClient service = deployment.operator(NOTIFICATION_SERVICE);
         JsonNode report = service.post(PATH + route, this);
-        call.print(followUp.apply(service, report), Table::print);
+        call.print(followUp.apply(service, report), asText);
         if (requireMatch && report.required("matched").asLong() == 0) {
           Terminal.error("No open dead letter matched.");
           return 1;
@@ -220,9 +229,11 @@ public final class DeadLetters implements Callable<Integer> {
     }
 
     final void require() {
-      if (!all && Stream.of(ids, cause, orderId, kind, since, until).allMatch(Objects::isNull)) {
+      if (!all
+          && !Boolean.TRUE.equals(copies)
+          && Stream.of(ids, cause, orderId, kind, since, until).allMatch(Objects::isNull)) {
         throw new IllegalArgumentException(
-            "Select dead letters by id or with --cause, --order, --kind, --since, --until or --all.");
+            "Select dead letters by id or with --cause, --order, --kind, --copies, --since, --until or --all.");
       }
     }
   }
@@ -297,7 +308,8 @@ public final class DeadLetters implements Callable<Integer> {
         (service, report) -> {
           JsonNode job = report.path("job");
           return job.isObject() && !detach ? awaitEnd(service, text(job, "id")) : report;
-        });
+        },
+        Table::print);
   }
 
   /**
@@ -337,13 +349,30 @@ public final class DeadLetters implements Callable<Integer> {
       throw new IllegalArgumentException("Discarding dead letters requires --reason.");
     }
     selection.require();
-    return selection.post(call, "/discard", (_, report) -> report);
+    return selection.post(call, "/discard", (_, report) -> report, Table::print);
   }
 
   @Command(description = "Record that emails with an unknown outcome arrived; they count as sent.")
   int arrived(@Mixin OperatorCall call, @Mixin Selection selection) {
     selection.require();
-    return selection.post(call, "/arrived", (_, report) -> report);
+    return selection.post(call, "/arrived", (_, report) -> report, DeadLetters::printArrivals);
+  }
+
+  private static void printArrivals(JsonNode report) {
+    long matched = report.path("matched").asLong(0);
+    long arrived = report.path("arrived").asLong(0);
+    long left = report.path("notLookedAt").asLong(0);
+    Terminal.info(
+        "%s as arrived: %s of %s matching open dead letters.",
+        report.path("dryRun").asBoolean(false) ? "Would be recorded" : "Recorded",
+        arrived,
+        matched);
+    if (matched > arrived + left) {
+      Terminal.info("Skipped, because their outcome is known: %s.", matched - arrived - left);
+    }
+    if (left > 0) {
+      Terminal.info("Beyond the limit: %s. Repeat the command with --cause OUTCOME_UNKNOWN.", left);
+    }
   }
 
   @Command(description = "Cancel a replay job; its remaining dead letters stay open.")
