@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A shop that sells through its table, over SMTP, loses its server twice. Each time, support has
  * corrected an address and erased a customer since the backup, and the owner remembers neither.
+ * Before the second loss, support has also resent emails and corrected an unpaid order.
  */
 @Tag("slow")
 @OnlyInProof(
@@ -38,14 +39,18 @@ class LostServerIT extends ServerWithShop {
 
     assertThat(screen)
         .containsOnlyOnce("Type yes")
-        .contains("HTTP reports and pauses since the backup are lost");
+        .contains("HTTP reports and pauses since the backup are lost", "waiting resend");
+    assertThat(screen).contains("reports 2, corrections 1, erasures 1");
     assertRecovered(screen, 1);
 
     Path second = workAndLoseTheServer(2);
     interruptARestoreThatCannotReadTheTable(second);
     screen = sh(restore(second, "--continue", "true"));
 
-    assertThat(screen).doesNotContain("Type yes");
+    assertThat(screen)
+        .contains("reports 7, corrections 2, erasures 1", "Open bounces: 1.", "row-early")
+        .doesNotContain("Type yes");
+    finishTheWorkOfSupport();
     assertRecovered(screen, 2);
     kabar("doctor --strict");
   }
@@ -66,6 +71,10 @@ class LostServerIT extends ServerWithShop {
                     .lines()
                     .toList()
                     .containsAll(List.of("row-sold" + loss, "row-last" + loss)));
+    if (loss == 2) {
+      payAtACorrectedAddress();
+      resendFailedEmails();
+    }
     sh("docker compose kill order-service outbox-relay notification-service");
 
     // As if this email had been sent in the last seconds.
@@ -77,6 +86,10 @@ class LostServerIT extends ServerWithShop {
     }
     sell("row-outage" + loss);
     if (loss == 2) {
+      // As if the outage had lasted two hours.
+      insertRow("shipment", "{\"orderNumber\": \"row-early\", \"reference\": \"S\"}");
+      inShop(
+          "update kabar_outbox set created_at = created_at - interval '2 hours' where payload like '%row-early%'");
       inShop("alter table kabar_outbox rename to unreadable");
     }
     sh("docker compose down --volumes --timeout 1");
@@ -86,6 +99,71 @@ class LostServerIT extends ServerWithShop {
           .max(Path::compareTo)
           .orElseThrow();
     }
+  }
+
+  private void payAtACorrectedAddress() {
+    String order =
+        "{\"orderNumber\": \"row-unpaid\", \"customerEmail\": \"%s@table.example\", \"totalAmount\": 1500%s}";
+    insertRow("order", order.formatted("row-unpaid", ", \"payLater\": true"));
+    awaitOutcome("row-unpaid", "order", "sent");
+    kabar("order row-unpaid --correct-address --to row-moved@table.example --reason typo");
+    insertRow("payment", order.formatted("row-moved", ""));
+    awaitOutcome("row-unpaid", "payment", "sent");
+    expected.putAll(Map.of("row-unpaid", 1, "row-moved", 1));
+  }
+
+  /** One resend is sent, and two still wait. */
+  private void resendFailedEmails() {
+    insertRow(
+        "payment",
+        "{\"orderNumber\": \"row-rejected\", \"customerEmail\": \"ani@mistyped.test\", \"totalAmount\": 1500}");
+    awaitOutcome("row-rejected", "payment", "attention");
+    for (String order : List.of("row-resent", "row-bounced")) {
+      sellAndReceive(order);
+      reportBounce(awaitOutcome(order, "payment", "sent"));
+      awaitOutcome(order, "payment", "failed");
+    }
+    resend("row-resent");
+    awaitOutcome("row-resent", "payment", "sent");
+    kabar("notifications pause --reason maintenance");
+    Stream.of("row-rejected", "row-bounced").forEach(this::resend);
+    expected.putAll(Map.of("row-resent-new", 1, "row-rejected-new", 0, "row-bounced-new", 0));
+  }
+
+  private void finishTheWorkOfSupport() {
+    expected.putAll(Map.of("row-right2", 1, "row-outage2", 1));
+    eventually().until(() -> json("notifications status").required("waiting").asInt() == 0);
+    assertEmails();
+    assertThat(
+            inShop(
+                "select concat_ws(' ', order_number, status) from kabar_outbox where status <> 'done'"))
+        .isEqualToIgnoringNewLines("row-early waiting");
+    assertThat(json("dead-letters list --state OPEN").findValuesAsString("orderNumber"))
+        .containsExactlyInAnyOrder("row-last2", "row-rejected", "row-bounced");
+
+    for (String order : List.of("row-rejected", "row-bounced")) {
+      resend(order);
+      awaitOutcome(order, "payment", "sent");
+      expected.put(order + "-new", 1);
+    }
+    sell("row-early");
+    awaitOutcome("row-early", "shipment", "sent");
+    expected.put("row-early", 2);
+  }
+
+  private void resend(String order) {
+    kabar("order %1$s --resend --to %1$s-new@table.example --reason typo".formatted(order));
+  }
+
+  /** Returns the event id. */
+  private String awaitOutcome(String order, String type, String outcome) {
+    String query =
+        "select outcome from kabar_outbox where order_number = '%s' and type = '%s'"
+            .formatted(order, type);
+    return eventually()
+        .alias(query)
+        .until(() -> inShop(query).strip(), text -> text.startsWith(outcome + " "))
+        .split(" ", 3)[1];
   }
 
   private void interruptARestoreThatCannotReadTheTable(Path backup) {
@@ -106,11 +184,7 @@ class LostServerIT extends ServerWithShop {
 
   private void assertRecovered(String screen, int loss) {
     assertThat(screen)
-        .contains(
-            "reports 2, corrections 1, erasures 1",
-            "counting the shop's copies too: 1.",
-            "Resumed sending",
-            "Wrote ")
+        .contains("counting the shop's copies too: 1.", "Resumed sending", "Wrote ")
         .doesNotContain("may be lost");
     expected.putAll(Map.of("row-right" + loss, 1, "row-outage" + loss, 1));
     eventually().until(() -> json("notifications status").required("waiting").asInt() == 0);

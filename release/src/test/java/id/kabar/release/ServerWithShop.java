@@ -1,5 +1,6 @@
 package id.kabar.release;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,8 +13,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
@@ -32,6 +36,7 @@ abstract class ServerWithShop {
   @TempDir Path home;
 
   private final int ordersPort = Ports.free();
+  private final int webhookPort = Ports.free();
   private final URI mailpit = URI.create("http://127.0.0.1:" + Ports.free());
   private final List<Path> folders = new ArrayList<>();
   private final String shopVolume = "kabar-test-shop-" + UUID.randomUUID();
@@ -62,7 +67,7 @@ abstract class ServerWithShop {
             --provider smtp --smtp-host mail --smtp-port 1025 \
             --orders-port %s --operator-port %s --webhook-port %s\
             """
-                .formatted(ordersPort, Ports.free(), Ports.free()));
+                .formatted(ordersPort, Ports.free(), webhookPort));
     enter(home.resolve("server"));
     addMailServer();
     addShopDatabase();
@@ -81,10 +86,12 @@ abstract class ServerWithShop {
         services:
           mail:
             image: eclipse-temurin:25-jre
-            entrypoint: [/mailpit, --database=/mail/mailpit.db, --disable-version-check, --smtp-disable-rdns, --block-remote-css-and-fonts]
+            entrypoint: [/mailpit, --database=/mail/mailpit.db, --disable-version-check, --smtp-disable-rdns, --smtp-allowed-recipients=example, --block-remote-css-and-fonts]
             user: "%s"
             volumes: ["%s:/mailpit:ro", "%s:/mail"]
             ports: ["127.0.0.1:%s:8025"]
+          notification-service:
+            environment: {EMAIL_POSTMARK_WEBHOOK_CREDENTIALS: "mail:reports"}
         """
             .formatted(
                 Files.getAttribute(home, "unix:uid"),
@@ -127,6 +134,28 @@ abstract class ServerWithShop {
         "payment",
         "{\"orderNumber\": \"%1$s\", \"customerEmail\": \"%1$s@table.example\", \"totalAmount\": 1500}"
             .formatted(order));
+  }
+
+  /** As Postmark reports it for an email that it has received over SMTP. */
+  void reportBounce(String eventId) {
+    ServiceClient.of(URI.create("http://127.0.0.1:" + webhookPort))
+        .withTimeout(Duration.ofMinutes(1))
+        .with(
+            "Authorization",
+            "Basic " + Base64.getEncoder().encodeToString("mail:reports".getBytes(UTF_8)))
+        .post(
+            "/webhooks/postmark",
+            Map.of(
+                "RecordType",
+                "Bounce",
+                "Type",
+                "HardBounce",
+                "MessageID",
+                eventId,
+                "BouncedAt",
+                Instant.now().toString(),
+                "Metadata",
+                Map.of("kabar_event_id", eventId)));
   }
 
   void insertRow(String type, String payload) {

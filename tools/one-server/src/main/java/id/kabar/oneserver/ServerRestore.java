@@ -70,7 +70,7 @@ public final class ServerRestore {
     String source =
         "the backup of %s (Kabar %s)".formatted(backedUpAt(), backup.manifest().version());
     String lost =
-        "HTTP reports and pauses since the backup are lost. Kabar recovers only what the shop's table has kept.";
+        "HTTP reports and pauses since the backup are lost. So is a waiting resend of an email that had been sent or discarded. Kabar recovers only what the shop's table has kept.";
     return isNew()
         ? "This sets up and starts Kabar %s in %s from %s. If the old server still runs, first stop its services, and restore a backup made after that. %s"
             .formatted(release.version(), folder, source, lost)

@@ -65,6 +65,7 @@ class RestoreRecoveryTest {
         .contains(
             "reports 14, corrections 2, erasures 1",
             "Waiting emails: 6. May have been sent, counting the shop's copies too: 4.",
+            "Open bounces: 3.",
             "Sending is paused by dewi")
         .doesNotContain("may be lost");
     assertThat(steps).isEmpty();
@@ -182,6 +183,8 @@ class RestoreRecoveryTest {
     String json =
         switch (path) {
           case "/provider" -> "{'manual':'PAUSED','manualBy':'" + pausedBy + "'}";
+          case "/dead-letters/causes" ->
+              "{'BOUNCED':{'OPEN':2,'RESOLVED':5},'NOT_SENT_BY_PROVIDER':{'OPEN':1}}";
           case "/waiting-emails" -> "{'mayHaveBeenSent':4}";
           case "/reconciliation" ->
               """

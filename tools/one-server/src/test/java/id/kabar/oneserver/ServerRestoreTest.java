@@ -118,7 +118,8 @@ class ServerRestoreTest {
         new ServerRestore(file, root.resolve("new"), server.release("1.9.0"), server, server);
 
     assertThat(List.of(restoreOf(file).plan(), onNewServer.plan()))
-        .allMatch(plan -> plan.contains("HTTP reports and pauses since the backup are lost."));
+        .allMatch(plan -> plan.contains("HTTP reports and pauses since the backup are lost."))
+        .allMatch(plan -> plan.contains("a waiting resend"));
   }
 
   @Test
