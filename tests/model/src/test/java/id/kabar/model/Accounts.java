@@ -29,7 +29,9 @@ final class Accounts {
   }
 
   void noteDiscarded(UUID email) {
-    discarded.add(ledger.nameOf(email));
+    if (!ledger.isCopy(email)) {
+      discarded.add(ledger.nameOf(email));
+    }
   }
 
   /** Limit: Kafka is read again only after a restore that was declared or has lost a send. */
@@ -46,7 +48,11 @@ final class Accounts {
     List<Report> missing = shop.reports().stream().filter(this::isMissing).toList();
     if (!missing.isEmpty()) {
       List<EmailName> listed =
-          views.list("attention=true").stream().map(Views::idOf).map(ledger::nameOf).toList();
+          views.list("attention=true").stream()
+              .map(Views::idOf)
+              .filter(id -> !ledger.isCopy(id))
+              .map(ledger::nameOf)
+              .toList();
       for (Report report : missing) {
         Guarantee.MISSING_EMAIL_IS_NAMED.require(
             listed.contains(report.email) || isRejected(report, reconciliation), report::toString);

@@ -62,6 +62,20 @@ enum Action {
   MAIL_ROW(Theme.RESTORES, 2),
   /** The provider rejects an email, and its row shows that it needs a person. */
   REJECT_ROW(Theme.RESTORES, 2),
+  /** Here and below, the target selects when the backup is made; see {@link SupportCases}. */
+  RESEND_BOUNCED_ROW(Theme.RESTORES, 2),
+  RESEND_REJECTED_ROW(Theme.RESTORES, 1),
+  /** Here and below, the server is lost while the resend waits. */
+  LOSE_RESEND_OF_BOUNCED_ROW(Theme.RESTORES, 1),
+  LOSE_RESEND_OF_REJECTED_ROW(Theme.RESTORES, 1),
+  /** Support corrects an unpaid order, and its payment row names the new address. */
+  PAY_CORRECTED_ROW(Theme.RESTORES, 2),
+  /** Support resends a row's email that has reached a stranger, and erases the stranger. */
+  MAIL_ROW_TO_STRANGER(Theme.RESTORES, 1),
+  /** Every refund has a shop's copy. */
+  MAIL_REFUND_ROW(Theme.RESTORES, 1),
+  /** "It arrived", for all of the shop's copies at once. */
+  SETTLE_COPIES(Theme.RESTORES, 1),
   /** The table is up to date at each loss, and the first recovery has no backup yet. */
   LOSE_SERVER_TWICE(Theme.RESTORES, 1),
   READ_OUTCOMES(Theme.RESTORES, 1),
@@ -195,7 +209,10 @@ enum Action {
   PAY_FOR_NEW_BRAND(Theme.REQUESTS, 2),
   ADD_BRAND(Theme.REQUESTS, 1),
   SEND_AGAIN_ELSEWHERE(Theme.REQUESTS, 5),
+  SEND_LATEST_ELSEWHERE(Theme.REQUESTS, 1),
   SEARCH(Theme.REQUESTS, 2),
+  /** The first recipient of a standalone email that was sent again elsewhere. */
+  ERASE_FORMER_RECIPIENT(Theme.REQUESTS, 2),
   ERASE_STANDALONE(Theme.REQUESTS, 2);
 
   /** A group of related actions. */

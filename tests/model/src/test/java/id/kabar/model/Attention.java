@@ -96,7 +96,9 @@ final class Attention {
 
   private void checkMarked(Row row, List<UUID> listed) {
     Guarantee.ROW_SHOWS_NEED_FOR_PERSON.require(
-        listed.contains(row.eventId()), () -> "the support page does not list " + row);
+        listed.contains(row.eventId())
+            || listed.stream().anyMatch(each -> ledger.isResendOf(each, row.eventId())),
+        () -> "the support page does not list " + row);
     Guarantee.ROW_SHOWS_NEED_FOR_PERSON.require(
         row.reason().equals("OUTCOME_UNKNOWN") || !world.provider.hasAccepted(row.eventId()),
         () -> "the provider has accepted " + row);

@@ -34,7 +34,7 @@ final class Duplicates {
   /** After a restore, the first email may have had another id. */
   void permitForcedReplay(UUID id) {
     repeats.add(id);
-    if (world.relay.eventsOf(ledger.nameOf(id)).size() > 1) {
+    if (!ledger.isCopy(id) && world.relay.eventsOf(ledger.nameOf(id)).size() > 1) {
       permitResend(ledger.nameOf(id));
     }
   }
@@ -54,11 +54,26 @@ final class Duplicates {
 
   void noteLedgerLost() {
     lostByLedger.addAll(world.provider.accepted());
+    lostByLedger.addAll(world.provider.copies());
     restoreDeclared = false;
   }
 
   void noteRestoreDeclared() {
     restoreDeclared = true;
+  }
+
+  boolean hasArrived(Message message) {
+    return !notArrived.contains(message);
+  }
+
+  void checkCopy(Message copy, Report report) {
+    long times =
+        world.provider.copies().stream()
+            .filter(each -> each.key().equals(copy.key()) && hasLeftATrace(each, copy, report))
+            .count();
+    Guarantee.NO_DUPLICATE.require(
+        times <= 1 + Collections.frequency(repeats, copy.key()),
+        () -> "the copy of " + report.email + " was accepted " + times + " times");
   }
 
   void check(Message message, Report report) {

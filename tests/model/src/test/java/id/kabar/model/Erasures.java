@@ -56,6 +56,18 @@ final class Erasures {
     apply(customer.add(ERASURE_OF_FORMER_ADDRESS, null, Map.of("address", address)));
   }
 
+  boolean canEraseFormerRecipient(Customer customer) {
+    return canErase(customer)
+        && customer.usesTable
+        && customer.rightAddress.isPresent()
+        && !customer.has(ERASURE_OF_FORMER_ADDRESS)
+        && customer.firstAddress.equals(customer.reports.getFirst().text("to"));
+  }
+
+  void eraseFormerRecipient(Customer customer) {
+    apply(customer.add(ERASURE_OF_FORMER_ADDRESS, null, Map.of("address", customer.firstAddress)));
+  }
+
   /** Limit: an address is a former one only once Kabar has applied its correction. */
   private Optional<String> formerAddressOf(Customer customer) {
     return customer

@@ -17,12 +17,14 @@ final class Guarantees {
   final Messages messages;
   final TableHistory history;
   final Attention attention;
+  final Resends resends;
 
   private final EmailOrder order;
   private final World world;
   private final Shop shop;
 
   private int checked;
+  private int checkedCopies;
 
   Guarantees(World world, Shop shop) {
     this.world = world;
@@ -36,7 +38,8 @@ final class Guarantees {
     expiries = new Expiries(world, shop, views, duplicates);
     brands = new Brands(world, views);
     messages = new Messages(world, shop, views, ledger);
-    history = new TableHistory(world, shop, ledger);
+    resends = new Resends(world, shop, ledger, duplicates);
+    history = new TableHistory(world, shop, ledger, resends);
     attention = new Attention(world, shop, ledger, views, faults);
     privacy = new Privacy(world, shop);
   }
@@ -55,6 +58,11 @@ final class Guarantees {
       Edits.checkTotal(message, report);
     }
     checked = accepted.size();
+    List<Message> copies = world.provider.copies();
+    copies
+        .subList(checkedCopies, copies.size())
+        .forEach(copy -> duplicates.checkCopy(copy, shop.reportOf(copy.email())));
+    checkedCopies = copies.size();
     ledger.check();
     attention.checkAfterStep();
     messages.checkKafka();
@@ -65,6 +73,7 @@ final class Guarantees {
     history.check();
     attention.checkAfterRecovery();
     accounts.check();
+    resends.checkAfterRecovery();
     expiries.checkAfterRecovery();
     brands.checkNothingWaits();
     privacy.checkErasures();

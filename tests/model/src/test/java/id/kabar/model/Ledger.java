@@ -1,5 +1,6 @@
 package id.kabar.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toCollection;
 
 import id.kabar.model.Guarantee.Violation;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -59,11 +61,16 @@ final class Ledger {
 
   void check() {
     world.provider.accepted().forEach(message -> sent.add(message.key()));
+    world.provider.copies().forEach(message -> sent.add(message.key()));
     ids("select event_id from resend").forEach(this::nameOf); // while the table still has them
     for (Map<String, Object> row : world.notifications.jdbc().sql(FINDINGS).query().listOfRows()) {
       UUID id = (UUID) row.get("event_id");
       if (row.get("finding").equals("SENT")) {
-        Guarantee.LEDGER_IS_TRUE.require(sent.contains(id), () -> nameOf(id) + " was not sent");
+        // Limit: a row does not show whether its email or which resend of it was sent.
+        Guarantee.LEDGER_IS_TRUE.require(
+            sent.contains(id)
+                || (countsAsSent(id) && faults.of(nameOf(id)).contains(Faults.Fault.LEDGER_LOST)),
+            () -> nameOf(id) + " was not sent");
       } else {
         Guarantee.LEDGER_IS_TRUE.require(
             false, () -> nameOf(id) + " is unsent, but neither waiting nor a dead letter");
@@ -80,8 +87,45 @@ final class Ledger {
     }
   }
 
+  /** Also if a resend of it was sent. */
   boolean countsAsSent(UUID email) {
-    return sent.contains(email);
+    return sent.contains(email)
+        || (!isCopy(email) && sent.stream().anyMatch(each -> isResendOf(each, email)));
+  }
+
+  boolean isResendOf(UUID id, UUID email) {
+    return isResend(id) && nameOf(id).equals(nameOf(email));
+  }
+
+  boolean isResend(UUID id) {
+    return !world.relay.emails().containsKey(id) && !isCopy(id);
+  }
+
+  boolean isCopy(UUID id) {
+    return originalOfCopy(id).isPresent();
+  }
+
+  private Optional<UUID> originalOfCopy(UUID id) {
+    return world.relay.emails().keySet().stream()
+        .filter(each -> UUID.nameUUIDFromBytes(("copy:" + each).getBytes(UTF_8)).equals(id))
+        .findAny();
+  }
+
+  boolean hasOpenBounce(EmailName email) {
+    return open.stream()
+        .anyMatch(
+            each ->
+                nameOf(each.eventId()).equals(email)
+                    && List.of("BOUNCED", "NOT_SENT_BY_PROVIDER").contains(each.code()));
+  }
+
+  List<UUID> recordedAsSent() {
+    return ids("select event_id from processed_event where state = 'SENT'");
+  }
+
+  /** The emails whose latest outcome order-service does not have yet. */
+  Set<EmailName> unposted() {
+    return namesOf("select event_id from finished_email");
   }
 
   /** Such an email can be discarded although it was sent. */
@@ -104,11 +148,11 @@ final class Ledger {
     return open.stream().map(each -> nameOf(each.eventId()) + " is " + each.code()).toList();
   }
 
-  /** Takes the id of an event or of a resend. */
+  /** Takes the id of an event, a resend or a shop's copy. */
   EmailName nameOf(UUID id) {
     EmailName name = world.relay.emails().getOrDefault(id, names.get(id));
     if (name == null) {
-      name = nameOfResend(id);
+      name = originalOfCopy(id).map(this::nameOf).orElseGet(() -> nameOfResend(id));
       names.put(id, name); // pruning and restores delete a resend
     }
     return name;
@@ -134,7 +178,8 @@ final class Ledger {
 
   /** The emails that are sent, and have neither a waiting resend nor an open dead letter. */
   Set<EmailName> finished() {
-    Set<EmailName> finished = namesOf("select event_id from processed_event where state = 'SENT'");
+    Set<EmailName> finished =
+        namesOf("select event_id from processed_event where state = 'SENT' and copy_of is null");
     finished.removeAll(
         namesOf(
             "select event_id from inbox union select event_id from dead_letter where state = 'OPEN'"));

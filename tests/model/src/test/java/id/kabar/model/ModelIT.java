@@ -32,7 +32,7 @@ class ModelIT {
   private static final Set<Guarantee> violated = EnumSet.noneOf(Guarantee.class);
 
   /** Only after these does it matter what the shop's table has kept. */
-  private static final Pattern LOSS = Pattern.compile("LOSE_(SERVER|ORDERS)|_BOTH");
+  private static final Pattern LOSS = Pattern.compile("LOSE_(SERVER|ORDERS|RESEND)|_BOTH");
 
   private static World world;
 
@@ -47,12 +47,15 @@ class ModelIT {
   }
 
   static LongStream seeds() {
-    String[] range =
+    String ranges =
         System.getProperty(
-                "kabar.model.seeds", Boolean.getBoolean("kabar.prove") ? "1-1000" : "1-10")
-            .split("-", 2);
-    return LongStream.rangeClosed(
-        Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
+            "kabar.model.seeds", Boolean.getBoolean("kabar.prove") ? "1-1000" : "1-10");
+    return Stream.of(ranges.split(",", -1))
+        .map(each -> each.split("-", 2))
+        .flatMapToLong(
+            range ->
+                LongStream.rangeClosed(
+                    Long.parseLong(range[0]), Long.parseLong(range[range.length - 1])));
   }
 
   static Stream<String> knownSequences() throws IOException {
@@ -96,10 +99,10 @@ class ModelIT {
                       Run.failureOf(world, variant, fewer)
                           .filter(each -> each.guarantee == first.guarantee);
               List<Step> shown =
-                  violated.add(first.guarantee)
+                  !Boolean.getBoolean("kabar.model.unshortened") && violated.add(first.guarantee)
                       ? Sequences.shorten(steps, fewer -> same.apply(fewer).isPresent())
                       : steps;
-              Violation violation = same.apply(shown).orElse(first);
+              Violation violation = shown.equals(steps) ? first : same.apply(shown).orElse(first);
               throw new AssertionError(
                   "%s%n%s: %s%n%s"
                       .formatted(

@@ -67,6 +67,35 @@ final class Operator {
         open.equals(others), () -> "After \"It arrived\", " + open + " are open, not " + others);
   }
 
+  /** One decision closes the unknown outcomes of all copies, and no customer's email. */
+  void settleCopies() {
+    List<JsonNode> unknown =
+        openDeadLetters()
+            .filter(
+                each ->
+                    guarantees.ledger.isCopy(emailOf(each))
+                        && each.required("cause").asString().equals("OUTCOME_UNKNOWN"))
+            .toList();
+    if (unknown.isEmpty()) {
+      return;
+    }
+    for (JsonNode copy : unknown) {
+      Guarantee.COPIES_ARE_LISTED_APART.require(
+          copy.path("copy").asBoolean(false)
+              && copy.path("customer").asString("").endsWith("@shop.example"),
+          copy::toString);
+    }
+    List<UUID> copies = unknown.stream().map(Operator::emailOf).toList();
+    List<UUID> others = openEmails().stream().filter(each -> !copies.contains(each)).toList();
+    world
+        .notificationService
+        .post("/dead-letters/arrived", Map.of("copies", true))
+        .requireSuccess();
+    copies.forEach(guarantees.ledger::permitAsSent);
+    Guarantee.COPIES_ARE_LISTED_APART.require(
+        openEmails().equals(others), () -> openEmails() + " are open, not " + others);
+  }
+
   private List<UUID> openEmails() {
     return openDeadLetters().map(Operator::emailOf).toList();
   }

@@ -175,6 +175,7 @@ final class Restores {
     world.notifications.returnTo(notifications);
     guarantees.duplicates.noteLedgerLost();
     guarantees.attention.noteLedgerLost();
+    guarantees.resends.noteLedgerLost();
     shop.reports().stream()
         .filter(
             each ->

@@ -265,6 +265,19 @@ final class Run {
       case REJECT_ROW ->
           Sequences.parse("PAY_BY_ROW READ_TABLE SEND_AND_BE_REJECTED UPDATE_TABLE")
               .forEach(this::apply);
+      case RESEND_BOUNCED_ROW ->
+          SupportCases.resendBounced(step, "SEND UPDATE_TABLE").forEach(this::apply);
+      case RESEND_REJECTED_ROW ->
+          SupportCases.resendRejected(step, "SEND UPDATE_TABLE").forEach(this::apply);
+      case LOSE_RESEND_OF_BOUNCED_ROW ->
+          SupportCases.resendBounced(step, "LOSE_SERVER").forEach(this::apply);
+      case LOSE_RESEND_OF_REJECTED_ROW ->
+          SupportCases.resendRejected(step, "LOSE_SERVER").forEach(this::apply);
+      case PAY_CORRECTED_ROW -> SupportCases.payCorrected(step).forEach(this::apply);
+      case MAIL_ROW_TO_STRANGER -> SupportCases.mailStranger(step).forEach(this::apply);
+      case MAIL_REFUND_ROW ->
+          Sequences.parse("PAY_BY_ROW REFUND READ_TABLE SEND UPDATE_TABLE").forEach(this::apply);
+      case SETTLE_COPIES -> operator.settleCopies();
       case LOSE_SERVER_TWICE ->
           Sequences.parse("UPDATE_TABLE LOSE_SERVER SEND UPDATE_TABLE LOSE_SERVER")
               .forEach(this::apply);
@@ -331,6 +344,7 @@ final class Run {
           pick(step, Customer::isCorrectable).ifPresent(support::correct);
       case SEND_AGAIN -> support.sendAgain(step);
       case SEND_AGAIN_ELSEWHERE -> support.sendAgainElsewhere(step);
+      case SEND_LATEST_ELSEWHERE -> pick(step, _ -> true).ifPresent(support::sendAgainElsewhere);
       case CONFIRM_ARRIVAL -> {
         if (step.target() == 2) {
           operator.confirmArrivals();
@@ -363,6 +377,8 @@ final class Run {
       case ERASE_STANDALONE ->
           pick(step, each -> !each.hasOrder() && erasures.canErase(each))
               .ifPresent(erasures::erase);
+      case ERASE_FORMER_RECIPIENT ->
+          pick(step, erasures::canEraseFormerRecipient).ifPresent(erasures::eraseFormerRecipient);
       case ERASE_FORMER_ADDRESS ->
           pick(step, erasures::canEraseFormerAddress).ifPresent(erasures::eraseFormerAddress);
     }

@@ -18,10 +18,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Records every email that it accepts. With idempotency keys, it keeps each for a day. */
 final class SimulatedProvider implements RawEmailProvider {
+
+  /** Receives the copy of each refund. */
+  static final String SHOP = "books@shop.example";
 
   private static final Duration KEY_LIFETIME = Duration.ofDays(1);
 
@@ -38,6 +42,7 @@ final class SimulatedProvider implements RawEmailProvider {
 
   private final Clock clock;
   private final List<Message> accepted = new ArrayList<>();
+  private final List<Message> copies = new ArrayList<>();
   private final Map<EmailName, Fault> faults = new HashMap<>();
 
   private int rejections;
@@ -51,6 +56,7 @@ final class SimulatedProvider implements RawEmailProvider {
 
   void reset(boolean supportsKeys) {
     accepted.clear();
+    copies.clear();
     faults.clear();
     rejections = 0;
     next = Response.ACCEPT;
@@ -73,6 +79,11 @@ final class SimulatedProvider implements RawEmailProvider {
 
   List<Message> accepted(EmailName email) {
     return accepted.stream().filter(each -> each.email().equals(email)).toList();
+  }
+
+  /** The shop's copies, which are always accepted, and are in no other list. */
+  List<Message> copies() {
+    return copies;
   }
 
   boolean hasAccepted(UUID key) {
@@ -114,20 +125,31 @@ final class SimulatedProvider implements RawEmailProvider {
 
   private String receive(UUID key, Email email, RawMessage mime) {
     duringCall.run();
+    if (email.to().equals(SHOP)) {
+      return underKey(copies, key).orElseGet(() -> acceptCopy(key, email)).id();
+    }
     Response response = next;
     next = Response.ACCEPT;
-    Message message =
-        accepted.stream()
-            .filter(each -> keys && each.key().equals(key))
-            .filter(each -> each.at().plus(KEY_LIFETIME).isAfter(clock.instant()))
-            .findFirst()
-            .orElseGet(() -> accept(key, email, mime, response));
+    Message message = underKey(accepted, key).orElseGet(() -> accept(key, email, mime, response));
     if (response == Response.LOST) {
       faults.put(message.email(), Fault.CALL_INTERRUPTED);
       throw new EmailNotSent(
           FailureReport.noResponse(Stage.HTTP_REQUEST, "timeout").withHint(FailureKind.UNKNOWN));
     }
     return message.id();
+  }
+
+  private Optional<Message> underKey(List<Message> messages, UUID key) {
+    return messages.stream()
+        .filter(each -> keys && each.key().equals(key))
+        .filter(each -> each.at().plus(KEY_LIFETIME).isAfter(clock.instant()))
+        .findFirst();
+  }
+
+  private Message acceptCopy(UUID key, Email email) {
+    var name = EmailName.parse(email.subject().split("] ", 2)[1]);
+    copies.add(new Message("copy-" + copies.size(), key, name, email, null, clock.instant()));
+    return copies.getLast();
   }
 
   private Message accept(UUID key, Email email, RawMessage mime, Response response) {

@@ -75,17 +75,27 @@ final class Support {
   }
 
   void sendAgainElsewhere(Step step) {
-    step.pick(finishedEmails())
-        .ifPresent(
-            email -> {
-              EmailName name = nameOf(email);
-              Customer customer = shop.reportOf(name).customer;
-              String address = customer.mailbox("once" + customer.redirects.size());
-              if (sendAgain(email, Map.of("to", address))) {
-                customer.redirects.put(address, name);
-                customer.rightAddress = Optional.of(address).filter(_ -> !customer.hasOrder());
-              }
-            });
+    step.pick(finishedEmails()).ifPresent(this::redirect);
+  }
+
+  void sendAgainElsewhere(Customer customer) {
+    finishedEmails().stream()
+        .filter(each -> nameOf(each).customer().equals(customer.number))
+        .findFirst()
+        .ifPresent(this::redirect);
+  }
+
+  private void redirect(JsonNode email) {
+    if (guarantees.ledger.isCopy(Views.idOf(email))) {
+      return; // the page offers no other address for it
+    }
+    EmailName name = nameOf(email);
+    Customer customer = shop.reportOf(name).customer;
+    String address = customer.mailbox("once" + customer.redirects.size());
+    if (sendAgain(email, Map.of("to", address))) {
+      customer.redirects.put(address, name);
+      customer.rightAddress = Optional.of(address).filter(_ -> !customer.hasOrder());
+    }
   }
 
   /** A second email is permitted only if the page has said that the first may have arrived. */
@@ -102,6 +112,7 @@ final class Support {
       guarantees.duplicates.permitForcedReplay(Views.idOf(email));
     }
     if (reply.succeeded()
+        && !guarantees.ledger.isCopy(Views.idOf(email))
         && (warned
             || Set.of("SENT", "DELIVERED", "ARRIVED")
                 .contains(email.required("situation").asString()))) {

@@ -21,11 +21,13 @@ final class TableHistory {
   private final World world;
   private final Shop shop;
   private final Ledger ledger;
+  private final Resends resends;
 
-  TableHistory(World world, Shop shop, Ledger ledger) {
+  TableHistory(World world, Shop shop, Ledger ledger, Resends resends) {
     this.world = world;
     this.shop = shop;
     this.ledger = ledger;
+    this.resends = resends;
   }
 
   /** What both services do every second. */
@@ -35,6 +37,7 @@ final class TableHistory {
     world.notificationService.runScheduled("AttentionOutcomes");
     if (world.link.up) {
       world.orderService.runScheduled("RowOutcomes");
+      resends.noteTableUpdated();
       GivenReader.writeChanges(world.orderService.beans());
       for (Report report : shop.reports(State.RECORDED)) {
         if (world.variant().tableKeepsHistory()

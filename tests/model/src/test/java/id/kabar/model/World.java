@@ -76,7 +76,8 @@ final class World implements AutoCloseable {
             "notification-service",
             "id.kabar.notification.NotificationServiceApplication",
             beans,
-            "--email.templates=" + Brands.TEMPLATES);
+            "--email.templates=" + Brands.TEMPLATES,
+            "--email.kinds.refund.copy-to=" + SimulatedProvider.SHOP);
     link = new OrderServiceLink(orderService);
     link.connect(notificationService);
   }

@@ -1,0 +1,90 @@
+package id.kabar.model;
+
+import id.kabar.model.SimulatedProvider.Message;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Checks that a row shows the resend that has replaced its email, and that a restore heeds it. */
+final class Resends {
+
+  private final World world;
+  private final Shop shop;
+  private final Ledger ledger;
+  private final Duplicates duplicates;
+
+  /** The resends that Kabar has had the time to record in their rows. */
+  private final Set<Message> inTable = new HashSet<>();
+
+  private final Set<Message> forgotten = new HashSet<>();
+
+  Resends(World world, Shop shop, Ledger ledger, Duplicates duplicates) {
+    this.world = world;
+    this.shop = shop;
+    this.ledger = ledger;
+    this.duplicates = duplicates;
+  }
+
+  void noteTableUpdated() {
+    for (Message resend : accepted()) {
+      if (!inTable.contains(resend)
+          && !outcomeOf(resend).isEmpty()
+          && ledger.recordedAsSent().contains(resend.key())
+          && !ledger.unposted().contains(resend.email())) {
+        inTable.add(resend);
+      }
+    }
+  }
+
+  void noteLedgerLost() {
+    // Limit: an outcome that the backup has yet to post counts as newer than its row.
+    inTable.removeIf(each -> ledger.unposted().contains(each.email()));
+    // Limit: if neither the ledger nor a row shows a resend, support may repeat it without a
+    // warning.
+    for (Message resend : accepted()) {
+      if (!inTable.contains(resend)
+          && !ledger.received().contains(resend.key())
+          && forgotten.add(resend)) {
+        duplicates.permitResend(resend.email());
+      }
+    }
+  }
+
+  void checkAfterRecovery() {
+    for (Message resend : accepted()) {
+      if (inTable.contains(resend) && isTheOnlyArrival(resend)) {
+        Guarantee.RESENT_BOUNCE_STAYS_CLOSED.require(
+            !ledger.hasOpenBounce(resend.email()), resend.email()::toString);
+        String outcome = outcomeOf(resend);
+        Guarantee.ROW_HAS_ITS_OUTCOME.require(
+            outcome.isEmpty() || outcome.startsWith("sent "),
+            () -> resend.email() + " was resent, but is " + outcome);
+      }
+    }
+  }
+
+  private boolean isTheOnlyArrival(Message resend) {
+    List<Message> all = world.provider.accepted(resend.email());
+    return all.getLast().equals(resend)
+        && all.stream().filter(duplicates::hasArrived).toList().equals(List.of(resend));
+  }
+
+  private List<Message> accepted() {
+    return world.provider.accepted().stream().filter(each -> ledger.isResend(each.key())).toList();
+  }
+
+  /** Empty if its row has none, or may be about another event. */
+  private String outcomeOf(Message resend) {
+    if (!world.variant().tableKeepsHistory() || world.relay.eventsOf(resend.email()).size() > 1) {
+      return "";
+    }
+    return world
+        .shopDatabase
+        .jdbc()
+        .sql("select outcome from kabar_outbox where id = ? and outcome is not null")
+        .param(shop.reportOf(resend.email()).firstRow)
+        .query(String.class)
+        .optional()
+        .orElse("");
+  }
+}

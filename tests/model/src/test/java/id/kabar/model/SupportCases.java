@@ -1,0 +1,48 @@
+package id.kabar.model;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Support's ordinary work on a row's email, whose steps would rarely meet at random. */
+final class SupportCases {
+
+  private static final String QUEUE_ROW = "PAY_BY_ROW READ_TABLE RECEIVE";
+  private static final String SEND = "SEND UPDATE_TABLE";
+  private static final String RESEND = "SEND_LATEST_ELSEWHERE UPDATE_TABLE";
+
+  private SupportCases() {}
+
+  /** The backup precedes the send, the bounce or the resend; with the target 3, it follows it. */
+  static List<Step> resendBounced(Step step, String then) {
+    return withBackup(step, QUEUE_ROW, SEND, "REPORT_BOUNCE UPDATE_TABLE", RESEND, then);
+  }
+
+  /** The backup precedes the rejection or the resend, or follows the resend. */
+  static List<Step> resendRejected(Step step, String then) {
+    return withBackup(step, QUEUE_ROW, "SEND_AND_BE_REJECTED UPDATE_TABLE", RESEND, then);
+  }
+
+  /** The target adds a second correction, or the erasure of the first address. */
+  static List<Step> payCorrected(Step step) {
+    return Sequences.parse(
+        "ORDER_CASH_ON_DELIVERY:2 READ_TABLE SEND CORRECT_AND_SEND_FAILED "
+            + step.pick(List.of("", "CORRECT_AND_SEND_FAILED", "ERASE_FORMER_ADDRESS"))
+                .orElseThrow()
+            + " UPDATE_TABLE PAY_ON_DELIVERY READ_TABLE "
+            + SEND);
+  }
+
+  /** A receipt, or with the target 2 a standalone message. */
+  static List<Step> mailStranger(Step step) {
+    return Sequences.parse(
+        step.target() == 2
+            ? "MESSAGE_WITH_REFERENCE:2 READ_TABLE SEND SEND_LATEST_ELSEWHERE SEND ERASE_FORMER_RECIPIENT UPDATE_TABLE"
+            : "MAIL_ROW CORRECT_AND_RESEND SEND ERASE_FORMER_ADDRESS UPDATE_TABLE");
+  }
+
+  private static List<Step> withBackup(Step step, String... stages) {
+    List<String> steps = new ArrayList<>(List.of(stages));
+    steps.add(1 + step.target() % stages.length, "BACK_UP");
+    return Sequences.parse(String.join(" ", steps));
+  }
+}
