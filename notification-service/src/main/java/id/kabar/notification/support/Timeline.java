@@ -150,8 +150,7 @@ final class Timeline {
     UUID id = email.eventId();
     String name =
         (email.copyOf() == null ? "" : "shop's copy of the ")
-            + origins.of(id, email.type()).kind()
-            + " email";
+            + nameOf(origins.of(id, email.type()).kind());
     if (email.resentAt() != null) {
       add(
           email.resentAt(),
