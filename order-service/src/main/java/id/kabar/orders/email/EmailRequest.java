@@ -114,7 +114,7 @@ class EmailRequest implements Persistable<UUID> {
   }
 
   /** The ids of an email and of its event. */
-  static List<UUID> idsOf(SendEmail request, String mailbox, UUID namespace) {
+  private static List<UUID> idsOf(SendEmail request, String mailbox, UUID namespace) {
     String number = requireNonNullElse(request.orderNumber(), "");
     return Stream.of("email", "email event")
         .map(
