@@ -17,6 +17,15 @@ final class Change
     /** Requests that make the same change share it. For a refund, it is the refund's id. */
     public int $occurrence = 0;
 
+    /** Random, because a restore of the database repeats occurrences. It is empty if 2.0.0 recorded the change. */
+    public string $token = '';
+
+    /** The plugin that blocked all emails at the time, if any. */
+    public string $blocker = '';
+
+    /** @var ?list<string> finished actions whose deferred job may still run; null if 2.0.0 recorded the change */
+    public ?array $lateJobs = [];
+
     public string $state = 'saving';
 
     /** @var array<string, EmailHooks> by action, for those whose emails may not have been written yet */
@@ -40,6 +49,17 @@ final class Change
         public readonly string $to = '',
         public readonly int $refundId = 0,
     ) {
+    }
+
+    public static function newToken(): string
+    {
+        return bin2hex(random_bytes(8));
+    }
+
+    /** @return list<string> the pending actions whose emails WooCommerce writes in a job */
+    public function deferredActions(): array
+    {
+        return array_keys(array_filter($this->pending, fn (EmailHooks $hooks): bool => $hooks->areDeferred()));
     }
 
     /** @return array<string, list<mixed>> the actions that WooCommerce runs for it, with their arguments */

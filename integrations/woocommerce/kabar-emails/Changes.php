@@ -33,23 +33,30 @@ final class Changes
         $counts = fn (Change $it): bool => !$it->refundId && !in_array($it->id, array_column($change->replaced, 'id'));
         $earlier = array_reverse(array_filter($this->of($change->orderId), $counts));
         $change->overtaken = $change->replaced[0]->overtaken ?? $this->storedStatus($change->orderId) !== $change->from;
-        $same = $change->overtaken ? $this->sameChange($change, $earlier) : null;
-        $change->occurrence = $same->occurrence ?? ($earlier[0]->occurrence ?? 0) + 1;
-        $change->followsCrash = (bool) array_filter($same->pending ?? [], fn (EmailHooks $it) => !$it->areDeferred());
+        $last = $earlier[0] ?? null;
+        $isBeingSaved = [$last?->state, $last?->from, $last?->to] === ['saving', $change->from, $change->to];
+        $same = $change->overtaken || $isBeingSaved ? $this->sameChange($change, $earlier) : null;
+        $change->occurrence = $same->occurrence ?? ($last->occurrence ?? 0) + 1;
+        $change->token = $same->token ?? $this->agreeOnToken($change);
+        $change->followsCrash = $change->overtaken
+            && array_filter($same->pending ?? [], fn (EmailHooks $it) => !$it->areDeferred());
         $this->add($change);
     }
 
     public function add(Change $change): void
     {
         $change->id = $this->db->insert(
-            'insert into {prefix}kabar_changes
-                (order_id, refund_id, from_status, to_status, occurrence, state, pending, created_at, due_at)
-                values (%d, %d, %s, %s, %d, %s, %s, unix_timestamp(), unix_timestamp() + %d)',
+            "insert into {prefix}kabar_changes
+                (order_id, refund_id, from_status, to_status, occurrence, token, blocker, state, pending, late_jobs,
+                    created_at, due_at)
+                values (%d, %d, %s, %s, %d, %s, %s, %s, %s, '[]', unix_timestamp(), unix_timestamp() + %d)",
             $change->orderId,
             $change->refundId,
             $change->from,
             $change->to,
             $change->occurrence,
+            $change->token,
+            MailPlugins::blocker(),
             $change->state,
             json_encode($change->pending, JSON_THROW_ON_ERROR),
             self::SWEEP_DELAY,
@@ -60,14 +67,94 @@ final class Changes
     public function update(Change $change, array $pending, string $state = 'stored'): void
     {
         $change->pending = $pending;
-        $change->state = $pending ? $state : 'done';
+        $keepsState = in_array($change->state, ['paused', 'erased'], true) && ($pending || $change->lateJobs);
+        $change->state = $keepsState ? $change->state : ($pending ? $state : 'done');
         $this->db->execute(
-            'update {prefix}kabar_changes set state = %s, pending = %s, due_at = unix_timestamp() + %d where id = %d',
+            "update {prefix}kabar_changes set state = %s, pending = %s, late_jobs = nullif(%s, 'null'),
+                due_at = unix_timestamp() + %d where id = %d",
             $change->state,
             json_encode($pending, JSON_THROW_ON_ERROR),
+            json_encode($change->lateJobs, JSON_THROW_ON_ERROR),
             self::SWEEP_DELAY,
             $change->id,
         );
+    }
+
+    /** Finishes a change whose jobs may still be in WooCommerce's queue. */
+    public function finishEarly(Change $change): void
+    {
+        $change->lateJobs = [...$change->lateJobs ?? [], ...$change->deferredActions()];
+        $this->update($change, []);
+    }
+
+    /**
+     * Deletes the pending emails. The rows stay, because they number the order's later changes.
+     *
+     * @return int the number of changes that had any
+     */
+    public function erase(int $orderId): int
+    {
+        $this->db->lock($orderId, 15);
+        try {
+            // An unconfirmed refund is never mailed, and its notice is about money.
+            $mayBeMailed = fn (Change $it): bool => $it->pending && $it->state !== 'unconfirmed';
+            $changes = array_filter($this->of($orderId), $mayBeMailed);
+            foreach ($changes as $change) {
+                $change->state = 'erased';
+                $this->finishEarly($change);
+            }
+            return count($changes);
+        } finally {
+            $this->db->unlock($orderId);
+        }
+    }
+
+    /**
+     * While the plugin was idle, WordPress may have run deferred jobs, so the sweep must not repeat their emails.
+     * A job that is still queued finishes its change; the other changes get a notice.
+     */
+    public function pauseDeferred(): void
+    {
+        // Their jobs were lost in a crash. They must not be taken for the job of a change that was not recorded.
+        $this->db->execute("update {prefix}kabar_changes set late_jobs = '[]'
+            where not late_jobs <=> '[]' and due_at < unix_timestamp() - %d", DAY_IN_SECONDS);
+        foreach ($this->where("state = 'stored' or state = 'done' and late_jobs <> '[]'") as $change) {
+            if ($change->deferredActions() || $change->lateJobs) {
+                $change->state = 'paused';
+                $this->update($change, $change->pending);
+            }
+        }
+    }
+
+    /**
+     * @param array<mixed> $arguments those of the deferred action
+     * @return ?Change null if the change was made while the plugin was idle
+     */
+    public function ofJob(string $action, array $arguments): ?Change
+    {
+        $candidates = array_filter(
+            is_numeric($arguments[0] ?? null) ? $this->of((int) $arguments[0]) : [],
+            fn (Change $it): bool => isset($it->actions()[$action])
+                && (!$it->refundId || $it->refundId === (int) $arguments[1]),
+        );
+        $waiting = array_filter($candidates, fn (Change $it): bool => isset($it->pending[$action]));
+        // If the sweep was faster, the same keys prevent duplicates.
+        $late = array_filter($candidates, fn (Change $it): bool => in_array($action, $it->lateJobs ?? [$action], true));
+        $active = array_filter($waiting, fn (Change $it): bool => $it->state !== 'paused');
+        return [...$active, ...$waiting, ...array_reverse($late)][0] ?? null;
+    }
+
+    /** That of the first change that can cause "New order", whichever change writes that email. */
+    public function tokenOfNewOrder(int $orderId): string
+    {
+        $first = "order_id = %d and to_status in ('on-hold', 'processing', 'completed') order by id limit 1";
+        return $this->where($first, $orderId)[0]->token ?? '';
+    }
+
+    /** Each change has a copy of its token, so only requests that are still running need this table. */
+    public function pruneTokens(): void
+    {
+        $this->db->execute('delete from {prefix}kabar_tokens where created_at < unix_timestamp() - 600');
     }
 
     /** Requires the order's lock. If a request died while it saved, only the current status shows how far it got. */
@@ -109,6 +196,17 @@ final class Changes
         return $changes;
     }
 
+    /** The primary key chooses one token for requests that have neither the lock nor each other's record. */
+    private function agreeOnToken(Change $change): string
+    {
+        $insert = 'insert ignore into {prefix}kabar_tokens (order_id, occurrence, token, created_at)
+            values (%d, %d, %s, unix_timestamp())';
+        $this->db->execute($insert, $change->orderId, $change->occurrence, $own = Change::newToken());
+        // A locking read also sees the winner from inside another plugin's transaction.
+        $select = 'select token from {prefix}kabar_tokens where order_id = %d and occurrence = %d lock in share mode';
+        return $this->db->select($select, $change->orderId, $change->occurrence)[0]->token ?? $own;
+    }
+
     /**
      * Looks for the change among those that other requests have made since the order had its first status.
      *
@@ -143,6 +241,9 @@ final class Changes
             $change = new Change((int) $row->order_id, $row->from_status, $row->to_status, (int) $row->refund_id);
             $change->id = (int) $row->id;
             $change->occurrence = (int) $row->occurrence;
+            $change->token = $row->token;
+            $change->blocker = $row->blocker;
+            $change->lateJobs = json_decode($row->late_jobs ?? 'null', flags: JSON_THROW_ON_ERROR);
             $change->state = $row->state;
             $pending = json_decode($row->pending, true, flags: JSON_THROW_ON_ERROR);
             $change->pending = array_map(fn (array $hooks): EmailHooks => new EmailHooks(...$hooks), $pending);

@@ -10,52 +10,12 @@ use Throwable;
 /** Runs SQL on WordPress's connection. `{prefix}` in a statement is the current site's table prefix. */
 final class Database
 {
-    public function createTables(): void
-    {
-        $script = file_get_contents(__DIR__ . '/mysql.sql');
-        $this->execute('create table if not exists ' . explode('create table ', $script)[1]);
-        $this->execute("create table if not exists {prefix}kabar_changes (
-            id          bigint unsigned not null auto_increment primary key,
-            order_id    bigint unsigned not null,
-            refund_id   bigint unsigned not null, -- 0 for a change of status
-            from_status varchar(64) not null,
-            to_status   varchar(64) not null,
-            occurrence  bigint unsigned not null,
-            state       varchar(11) not null, -- saving, refunding, stored, unconfirmed, expired or done
-            pending     longtext not null, -- JSON: the email hooks of each action that has not finished
-            created_at  bigint not null,
-            due_at      bigint not null,
-            index (order_id), index (state, due_at)) engine = InnoDB");
-        $this->execute("create table if not exists {prefix}kabar_emails (
-            email_key  varchar(190) character set ascii not null primary key,
-            order_id   bigint unsigned not null,
-            title      text not null,
-            state      varchar(9) not null, -- kabar; or, if WordPress had to send it, sending, sent or failed
-            outbox_id  bigint,
-            reason     text, -- why WordPress had to send it
-            unseen     boolean not null default false, -- whether a notice shows that reason
-            created_at bigint not null,
-            index (order_id), index (unseen)) engine = InnoDB default character set utf8mb4");
-    }
+    /** In place of an order's id, for work on the whole site. */
+    public const SITE_LOCK = 0;
 
-    public function keepsOutcomes(): bool
+    public function hasColumn(string $table, string $column): bool
     {
-        return (bool) $this->select("show columns from kabar_outbox like 'outcome'");
-    }
-
-    /** Upgrades an older table. New rows wait while this waits for a lock, as during a backup, so it gives up soon. */
-    public function addOutcomeColumn(): void
-    {
-        if ($this->keepsOutcomes()) {
-            return;
-        }
-        $timeout = (int) $this->select('select @@lock_wait_timeout as seconds')[0]->seconds;
-        $this->execute('set lock_wait_timeout = 3');
-        try {
-            $this->execute('alter table kabar_outbox add column outcome text');
-        } finally {
-            $this->execute('set lock_wait_timeout = %d', $timeout);
-        }
+        return (bool) $this->select("show columns from $table like %s", $column);
     }
 
     /** @return int the number of affected rows */
@@ -64,9 +24,10 @@ final class Database
         global $wpdb;
         $sql = str_replace('{prefix}', $wpdb->prefix, $sql);
         $suppressed = $wpdb->suppress_errors(); // WordPress would log the statement, which may hold an email
+        // phpcs:ignore WordPress.DB, PluginCheck.Security.DirectDB -- the plugin's own statements; values are prepared
         $result = $wpdb->query($values ? $wpdb->prepare($sql, $values) : $sql);
         $wpdb->suppress_errors($suppressed);
-        return $result === false ? throw new RuntimeException($wpdb->last_error) : (int) $result;
+        return $result === false ? throw new RuntimeException(esc_html($wpdb->last_error)) : (int) $result;
     }
 
     /** @return list<object> */
@@ -104,7 +65,8 @@ final class Database
         try {
             return $work();
         } catch (Throwable $failure) {
-            $text = "{$failure->getMessage()} ({$failure->getFile()}:{$failure->getLine()})";
+            $text = html_entity_decode($failure->getMessage()) . " ({$failure->getFile()}:{$failure->getLine()})";
+            // phpcs:ignore WordPress.PHP.DevelopmentFunctions -- the only log without WooCommerce
             function_exists('wc_get_logger') ? wc_get_logger()->error($text, ['source' => 'kabar']) : error_log($text);
             return null;
         }

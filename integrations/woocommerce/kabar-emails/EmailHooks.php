@@ -12,6 +12,10 @@ use WC_Order;
 use WC_Order_Refund;
 use WP_Hook;
 
+defined('ABSPATH') || exit;
+
+// phpcs:disable WordPress.NamingConventions.PrefixAllGlobals -- it runs the hooks of WordPress and WooCommerce
+
 /**
  * The callbacks that would write an action's emails at one moment, and the emails that were suppressed.
  * Plugins suppress an email for a single request with hooks and filters, so the sweep must not use only its own.

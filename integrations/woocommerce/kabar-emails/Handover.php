@@ -4,26 +4,56 @@ declare(strict_types=1);
 
 namespace KabarEmails;
 
+use InvalidArgumentException;
 use LengthException;
 use Throwable;
 use WC_Email;
 use WC_Order;
 
+defined('ABSPATH') || exit;
+
+// phpcs:disable WordPress.NamingConventions.PrefixAllGlobals -- it runs the hooks of WordPress and WooCommerce
+
 /** Writes each order email to kabar_outbox once per recipient. If it cannot, WordPress sends the email. */
 final class Handover
 {
-    private const MAX_ROW_BYTES = 10_485_760;
-
     public function __construct(
         private readonly Database $db,
         private readonly Site $site,
         private readonly Recorder $recorder,
+        private readonly Changes $changes,
+        private readonly Emails $emails,
+        private readonly Notes $notes,
     ) {
+    }
+
+    /** What support searches for. */
+    public static function reference(WC_Order $order): string
+    {
+        return mb_substr((string) ($order->get_order_number() ?: $order->get_id()), 0, 100);
     }
 
     public function register(): void
     {
         add_filter('woocommerce_mail_callback', $this->callback(...), PHP_INT_MAX, 3);
+    }
+
+    /** Never falls back to WordPress, because it must prove that Kabar works. */
+    public function sendTest(string $address): void
+    {
+        if ($this->site->isCopy()) {
+            throw new InvalidArgumentException(esc_html__('A copy hands nothing to Kabar.', 'kabar-emails'));
+        }
+        $from = sprintf('From: %s <%s>', WC()->mailer()->get_from_name(), WC()->mailer()->get_from_address());
+        $title = __('Test email from Kabar Emails', 'kabar-emails');
+        $text = __('Kabar has read this email from your shop, and has delivered it.', 'kabar-emails');
+        $message = new Message(new WC_Email(), [$address, $title, "$text\n\n" . home_url(), [$from]]);
+        $to = $message->recipients()[0]
+            ?? throw new InvalidArgumentException(esc_html__('Enter a valid email address.', 'kabar-emails'));
+        $key = '0/test/' . Change::newToken();
+        $blocker = MailPlugins::blocker();
+        $row = $blocker ? 0 : $this->insert($key, ['kind' => 'wc-test', 'to' => $to], $message);
+        $this->emails->add($key, 0, $title, $to, $blocker ? 'blocked' : 'kabar', $blocker, $row);
     }
 
     /** EmailHooks runs this filter without sending, to learn whether another plugin replaces the mailer. */
@@ -35,55 +65,72 @@ final class Handover
         }
         $order = $email->object;
         if ($callback !== 'wp_mail') { // the other plugin may have suppressed the email
-            $this->record(wp_generate_uuid4(), $email, $order, 'sent', reason: 'Another plugin replaced the mailer.');
+            $to = (string) $email->get_recipient();
+            $this->emails->add(wp_generate_uuid4(), $order->get_id(), $this->title($email), $to, 'other');
             return $callback;
         }
         return function (mixed ...$arguments) use ($email, $order): bool {
             $email->sending = false; // otherwise WooCommerce adds this email's text to WordPress's next one
             if ($this->recorder->current($order->get_id())?->leavesThisEmailToTheSweep()) {
-                return false;
+                $results = ['later'];
+            } else {
+                $message = new Message($email, $arguments);
+                $sendTo = fn (string $to): string => $this->send($email, $order, $message, $to);
+                $results = array_map($sendTo, $message->recipients());
             }
-            $message = new Message($email, $arguments);
-            $sendTo = fn (string $to): bool => $this->send($email, $order, $message, $to);
-            $sent = array_map($sendTo, $message->recipients());
-            return $sent && !in_array(false, $sent, true);
+            $this->notes->report($email, $results);
+            return $results && !array_diff($results, ['kabar', 'sent', 'repeat']);
         };
     }
 
-    /** Inserts before it records: a crash in between repeats the row, and Kabar ignores a repeated key. */
-    private function send(WC_Email $email, WC_Order $order, Message $message, string $to): bool
+    /**
+     * Inserts before it records: a crash in between repeats the row, and Kabar ignores a repeated key.
+     *
+     * @return string the state of its record, or `repeat`
+     */
+    private function send(WC_Email $email, WC_Order $order, Message $message, string $to): string
     {
-        $key = $this->key($email, $order, $to);
-        $recorded = 'select 1 from {prefix}kabar_emails where email_key = %s';
-        if ($this->db->attempt(fn (): array => $this->db->select($recorded, $key))) {
-            return true;
+        $change = $this->recorder->current($order->get_id());
+        [$key, $token] = $this->key($email, $order, $change, $to);
+        if ($this->emails->has($key)) {
+            return 'repeat';
+        }
+        $record = fn (string $state, string $reason = '', int $row = 0): ?int
+            => $this->emails->add($key, $order->get_id(), $this->title($email), $to, $state, $reason, $row);
+        if ($blocker = MailPlugins::blocker() ?: (doing_action(Sweep::HOOK) ? $change?->blocker : '')) {
+            $record('blocked', $blocker);
+            return 'blocked';
         }
         try {
-            $row = $this->insert($key, $email, $order, $message, $to);
+            $row = $this->insert($token ? "$key/$token" : $key, $this->fields($email, $order, $to), $message);
         } catch (Throwable $failure) {
-            if ($this->record($key, $email, $order, 'sending', reason: $failure->getMessage()) === 0) {
-                return true; // another request has just recorded it
+            if ($record('sending', $failure->getMessage()) === 0) {
+                return 'repeat'; // another request has just recorded it
             }
-            $sent = $message->sendWithWordPress($to);
-            $update = 'update {prefix}kabar_emails set state = %s where email_key = %s';
-            $this->db->attempt(fn (): int => $this->db->execute($update, $sent ? 'sent' : 'failed', $key));
-            return $sent;
+            $state = $message->sendWithWordPress($to) ? 'sent' : 'failed';
+            $this->emails->setState($key, $state);
+            return $state;
         }
-        $this->record($key, $email, $order, 'kabar', $row);
-        return true;
+        $record('kabar', row: $row);
+        return 'kabar';
     }
 
-    private function key(WC_Email $email, WC_Order $order, string $to): string
+    /**
+     * Only Kabar's key needs the change's token, because a restore also turns back the plugin's records.
+     *
+     * @return array{string, ?string} the record's key, and the token
+     */
+    private function key(WC_Email $email, WC_Order $order, ?Change $change, string $to): array
     {
         // The order's random key tells it from one that gets the same id after a restore of the database.
         $recipient = $this->site->hash($order->get_order_key() . strtolower($to));
         $key = "{$order->get_id()}/{$this->name($email)}/$recipient";
-        $change = $this->recorder->current($order->get_id());
-        return "$key/" . match (true) {
-            !$change, $email->id === 'customer_note' => bin2hex(random_bytes(8)),
+        return match (true) {
+            !$change, $email->id === 'customer_note' => ["$key/" . Change::newToken(), null],
             // WooCommerce sends it once per order, but a crash or a concurrent request can miss its flag.
-            $email->id === 'new_order' && !apply_filters('woocommerce_new_order_email_allows_resend', false) => '1',
-            default => $change->nextOccurrenceOf($key),
+            $email->id === 'new_order' && !apply_filters('woocommerce_new_order_email_allows_resend', false) =>
+                ["$key/1", $this->db->attempt(fn (): string => $this->changes->tokenOfNewOrder($change->orderId))],
+            default => ["$key/{$change->nextOccurrenceOf($key)}", $change->token],
         };
     }
 
@@ -92,46 +139,38 @@ final class Handover
         return substr(sanitize_key((string) $email->id), 0, 60);
     }
 
-    /** @return int the row's id */
-    private function insert(string $key, WC_Email $email, WC_Order $order, Message $message, string $to): int
+    private function title(WC_Email $email): string
+    {
+        return (string) ($email->get_title() ?: $email->id);
+    }
+
+    /** @return array<string, string> */
+    private function fields(WC_Email $email, WC_Order $order, string $to): array
     {
         $customer = $order->get_billing_email();
-        $payload = json_encode(array_filter([
+        $isReal = $order->get_id() > 0; // WooCommerce's test email invents an order, whose number a real one may have
+        return array_filter([
             'kind' => "wc-{$this->name($email)}",
-            'key' => "{$this->site->id()}/$key",
             'to' => $to,
-            'reference' => mb_substr((string) ($order->get_order_number() ?: $order->get_id()), 0, 100),
-            'customerEmail' => is_email($customer) && strcasecmp($customer, $to) ? $customer : null,
-        ] + $message->content()), JSON_UNESCAPED_SLASHES | JSON_THROW_ON_ERROR);
+            'reference' => $isReal ? self::reference($order) : null,
+            'customerEmail' => $isReal && is_email($customer) && strcasecmp($customer, $to) ? $customer : null,
+        ]);
+    }
+
+    /**
+     * @param array<string, string> $fields
+     * @return int the row's id
+     */
+    private function insert(string $key, array $fields, Message $message): int
+    {
+        $fields += ['key' => "{$this->site->id()}/$key", 'message' => ['mime' => base64_encode($message->mime())]];
+        $payload = json_encode($fields, JSON_UNESCAPED_SLASHES | JSON_THROW_ON_ERROR);
 
         // For a larger statement, the server closes the connection, which ends the shop's locks and transaction.
         $packet = (int) $this->db->select('select @@max_allowed_packet as bytes')[0]->bytes;
-        if (strlen($payload) > self::MAX_ROW_BYTES || strlen(addslashes($payload)) + 1024 > $packet) {
-            throw new LengthException("Its row is larger than 10 MiB, or than the database's max_allowed_packet.");
+        if (strlen(addslashes($payload)) + 1024 > $packet) {
+            throw new LengthException(esc_html__("It exceeds the database's max_allowed_packet.", 'kabar-emails'));
         }
         return $this->db->insert("insert into kabar_outbox (type, payload) values ('email', %s)", $payload);
-    }
-
-    /** @return ?int 1 if the key is new, 0 if it was recorded before, or null if it cannot be recorded */
-    private function record(
-        string $key,
-        WC_Email $email,
-        WC_Order $order,
-        string $state,
-        int $row = 0,
-        string $reason = '',
-    ): ?int {
-        return $this->db->attempt(fn (): int => $this->db->execute(
-            'insert ignore into {prefix}kabar_emails
-                (email_key, order_id, title, state, outbox_id, reason, unseen, created_at)
-                values (%s, %d, %s, %s, nullif(%d, 0), %s, %d, unix_timestamp())',
-            $key,
-            $order->get_id(),
-            (string) ($email->get_title() ?: $email->id),
-            $state,
-            $row,
-            $reason,
-            (int) ($state !== 'kabar'),
-        ));
     }
 }

@@ -8,6 +8,8 @@ use WC_Order;
 use WC_Order_Refund;
 use WeakMap;
 
+defined('ABSPATH') || exit;
+
 /** Records each change before WooCommerce stores it, and clears the record once its emails have been written. */
 final class Recorder
 {
@@ -45,8 +47,9 @@ final class Recorder
 
         add_filter('woocommerce_allow_send_queued_transactional_email', function (mixed ...$job): mixed {
             $allowed = array_shift($job);
-            if ($this->site->usesKabar() && !doing_action(Sweep::HOOK)) { // the sweep has opened its change
-                $this->db->attempt(fn () => $this->beforeDeferred((bool) $allowed, ...$job));
+            // Also while WordPress sends, so that no later sweep repeats the job. The sweep has opened its own change.
+            if ($this->site->isInstalled() && !doing_action(Sweep::HOOK)) {
+                return $this->db->attempt(fn (): bool => $this->beforeDeferred((bool) $allowed, ...$job)) ?? $allowed;
             }
             return $allowed;
         }, PHP_INT_MAX, 3);
@@ -121,6 +124,7 @@ final class Recorder
     {
         $change = new Change($refund->get_parent_id(), refundId: $refund->get_id());
         $change->occurrence = $change->refundId;
+        $change->token = Change::newToken();
         $change->state = $arguments['refund_payment'] ? 'refunding' : 'saving';
         $change->pending = EmailHooks::of($change, wc_get_order($change->orderId), $refund);
         $this->changes->add($change);
@@ -142,19 +146,19 @@ final class Recorder
         $this->afterActions($this->innermost($isThisRefund));
     }
 
-    /** @param array<mixed> $arguments */
-    private function beforeDeferred(bool $allowed, string $action, array $arguments): void
+    /**
+     * @param array<mixed> $arguments
+     * @return bool whether the job may write its emails
+     */
+    private function beforeDeferred(bool $allowed, string $action, array $arguments): bool
     {
-        $candidates = array_filter(
-            is_numeric($arguments[0] ?? null) ? $this->changes->of((int) $arguments[0]) : [],
-            fn (Change $it): bool => isset($it->actions()[$action])
-                && (!$it->refundId || $it->refundId === (int) $arguments[1]),
-        );
-        // If none waits for it, the sweep was faster, and the same keys prevent duplicates.
-        $change = current(array_filter($candidates, fn (Change $it): bool => isset($it->pending[$action])))
-            ?: end($candidates);
+        $change = $this->changes->ofJob($action, $arguments);
         if (!$change) {
-            return;
+            return $allowed;
+        }
+        $allowed = $allowed && $change->state !== 'erased';
+        if ($change->lateJobs) {
+            $change->lateJobs = array_values(array_diff($change->lateJobs, [$action]));
         }
         $this->lockAndOpen($change);
         $close = function () use ($change, $action, &$close): void {
@@ -162,6 +166,7 @@ final class Recorder
             $this->db->attempt(fn () => $this->close($change, array_diff_key($change->pending, [$action => true])));
         };
         $allowed ? add_action("{$action}_notification", $close, PHP_INT_MAX) : $close();
+        return $allowed;
     }
 
     private function lockAndOpen(Change $change): void

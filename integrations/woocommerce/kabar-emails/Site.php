@@ -4,38 +4,49 @@ declare(strict_types=1);
 
 namespace KabarEmails;
 
-/** Tells the site on which the plugin was first activated from a copy of it. */
+/** Decides whether this site uses Kabar: it must be installed, tested, and no copy of the shop. */
 final class Site
 {
     private const OPTION = 'kabar_emails_site';
-
-    public function __construct(private readonly Database $db)
-    {
-    }
-
-    public function register(string $file): void
-    {
-        register_activation_hook($file, $this->install(...));
-        // A network runs the activation hook only for its main site.
-        add_action('init', fn () => $this->isInstalled() || $this->install(), 1);
-        // Replacing the plugin's files runs no hook.
-        add_action('admin_init', fn () => wp_doing_ajax() || $this->db->attempt($this->db->addOutcomeColumn(...)));
-    }
+    private const SUPPORT_URL = 'kabar_emails_support_url';
 
     /** If not, the plugin leaves every email to WordPress. */
     public function usesKabar(): bool
     {
-        return $this->isInstalled() && !$this->isCopy() && !$this->hasOldPlugin();
+        return $this->isInstalled() && !$this->awaitsTest() && !$this->isCopy() && !$this->hasOldPlugin();
     }
 
     public function isInstalled(): bool
     {
-        return is_array(get_option(self::OPTION));
+        return $this->get('schema') >= Schema::VERSION;
+    }
+
+    /** Stores the id of a live site, so that a staging site is a copy even if the plugin is first activated there. */
+    public function markInstalled(): void
+    {
+        $first = ['id' => $this->liveId(), 'secret' => bin2hex(random_bytes(16)), 'awaits_test' => true];
+        $this->set(['schema' => Schema::VERSION] + ($this->get('secret') ? [] : $first));
+    }
+
+    /** Is false after an upgrade from 2.0.0, which had no test. */
+    public function awaitsTest(): bool
+    {
+        return (bool) $this->get('awaits_test');
+    }
+
+    public function markTested(): void
+    {
+        $this->set(['awaits_test' => false]);
     }
 
     public function isCopy(): bool
     {
-        return get_option(self::OPTION)['id'] !== $this->id();
+        return $this->get('id') !== $this->id();
+    }
+
+    public function isConfirmedCopy(): bool
+    {
+        return $this->isCopy() && $this->get('copy') === $this->id();
     }
 
     public function hasOldPlugin(): bool
@@ -45,7 +56,22 @@ final class Site
 
     public function confirmMove(): void
     {
-        update_option(self::OPTION, ['id' => $this->id()] + get_option(self::OPTION));
+        $this->set(['id' => $this->id(), 'copy' => null]);
+    }
+
+    public function confirmCopy(): void
+    {
+        $this->set(['copy' => $this->id()]);
+    }
+
+    public function supportUrl(): string
+    {
+        return (string) (get_option(self::SUPPORT_URL) ?: (defined('KABAR_SUPPORT_URL') ? KABAR_SUPPORT_URL : ''));
+    }
+
+    public function setSupportUrl(string $url): void
+    {
+        update_option(self::SUPPORT_URL, $url, false);
     }
 
     public function id(): string
@@ -57,7 +83,7 @@ final class Site
     /** A keyed hash, from which nobody who reads Kabar's keys can guess the text. */
     public function hash(string $text): string
     {
-        return substr(hash_hmac('sha256', $text, get_option(self::OPTION)['secret']), 0, 20);
+        return substr(hash_hmac('sha256', $text, (string) $this->get('secret')), 0, 20);
     }
 
     /** A hash, because cloning tools rewrite every address that they find in the database. */
@@ -69,13 +95,14 @@ final class Site
         return substr(hash('sha256', "$address {$GLOBALS['wpdb']->prefix}"), 0, 12);
     }
 
-    /** Stores the id of a live site, so that a staging site is a copy even if the plugin is first activated there. */
-    private function install(): void
+    private function get(string $name): mixed
     {
-        $this->db->attempt(function (): void {
-            $this->db->createTables();
-            add_option(self::OPTION, ['id' => $this->liveId(), 'secret' => bin2hex(random_bytes(16))], '', true);
-            $this->db->addOutcomeColumn(); // last, because the plugin works without it
-        });
+        return get_option(self::OPTION, [])[$name] ?? null;
+    }
+
+    /** @param array<string, mixed> $values */
+    private function set(array $values): void
+    {
+        update_option(self::OPTION, $values + get_option(self::OPTION, []), true);
     }
 }

@@ -7,6 +7,10 @@ namespace KabarEmails;
 use WC_Order;
 use WC_Order_Refund;
 
+defined('ABSPATH') || exit;
+
+// phpcs:disable WordPress.NamingConventions.PrefixAllGlobals -- it runs the hooks of WordPress and WooCommerce
+
 /** Writes the recorded emails of changes that were stored, but whose request died before it finished. */
 final class Sweep
 {
@@ -16,6 +20,9 @@ final class Sweep
 
     /** Once the order has left their status, these would tell the customer that a paid order is unpaid, for example. */
     private const SOON_OUTDATED = ['customer_on_hold_order', 'customer_failed_order', 'customer_cancelled_order'];
+
+    /** An order with such a status must not be confirmed to the customer, or announced to the packer. */
+    private const CALLED_OFF = ['cancelled', 'refunded'];
 
     public function __construct(
         private readonly Database $db,
@@ -27,7 +34,7 @@ final class Sweep
 
     public function register(string $file): void
     {
-        $schedule = [self::HOOK => ['interval' => 60, 'display' => 'Every minute']];
+        $schedule = [self::HOOK => ['interval' => 60, 'display' => 'Kabar Emails']];
         add_filter('cron_schedules', fn (array $all): array => $all + $schedule);
         add_action('init', fn () => wp_next_scheduled(self::HOOK) || wp_schedule_event(time(), self::HOOK, self::HOOK));
         add_action(self::HOOK, $this->run(...));
@@ -39,6 +46,7 @@ final class Sweep
         if (!did_action('woocommerce_init') || !$this->site->usesKabar()) {
             return;
         }
+        $this->db->attempt($this->changes->pruneTokens(...));
         foreach ($this->db->attempt(fn (): array => $this->changes->dueOrders(self::BATCH)) ?? [] as $orderId) {
             if ($this->db->lock($orderId, 0)) { // otherwise a request is still running
                 $this->db->attempt(fn () => $this->finishOrder($orderId));
@@ -63,7 +71,11 @@ final class Sweep
         $refund = $change->refundId ? wc_get_order($change->refundId) : null;
         // WooCommerce deletes a refund that was declined.
         if (!$order instanceof WC_Order || $order->has_status('trash') || $refund === false) {
-            $this->changes->update($change, []);
+            $this->changes->finishEarly($change);
+            return;
+        }
+        if (!$refund && $order->has_status(self::CALLED_OFF) && !in_array($change->to, self::CALLED_OFF, true)) {
+            $this->changes->finishEarly($change);
             return;
         }
         if ($refund && $change->state !== 'stored') {
@@ -80,7 +92,7 @@ final class Sweep
                 $hooks->replay($action, $change->actions($order)[$action], $outdated);
             }
         });
-        $this->changes->update($change, []);
+        $this->changes->finishEarly($change);
     }
 
     /** WooCommerce saves a refund's total last, then calls the gateway, and then marks the payment as refunded. */

@@ -3,10 +3,14 @@
 /**
  * Plugin Name: Kabar Emails
  * Description: Hands WooCommerce's order emails to Kabar, which sends each of them once.
- * Version: 2.0.0
+ * Version: 2.1.0
+ * Author: Kabar
+ * License: Apache-2.0
+ * Text Domain: kabar-emails
+ * Requires at least: 6.8
  * Requires PHP: 8.1
  * Requires Plugins: woocommerce
- * WC tested up to: 10.7
+ * WC tested up to: 10.9
  */
 
 declare(strict_types=1);
@@ -17,29 +21,55 @@ use Automattic\WooCommerce\Utilities\FeaturesUtil;
 
 defined('ABSPATH') || exit;
 
-require __DIR__ . '/Admin.php';
+require __DIR__ . '/Actions.php';
 require __DIR__ . '/Change.php';
 require __DIR__ . '/Changes.php';
 require __DIR__ . '/Database.php';
 require __DIR__ . '/EmailHooks.php';
+require __DIR__ . '/EmailText.php';
+require __DIR__ . '/Emails.php';
+require __DIR__ . '/Erasure.php';
 require __DIR__ . '/Handover.php';
+require __DIR__ . '/Installer.php';
+require __DIR__ . '/Links.php';
+require __DIR__ . '/MailPlugins.php';
 require __DIR__ . '/Message.php';
+require __DIR__ . '/Notes.php';
+require __DIR__ . '/Notices.php';
+require __DIR__ . '/OrderBox.php';
+require __DIR__ . '/Problem.php';
 require __DIR__ . '/Problems.php';
 require __DIR__ . '/Recorder.php';
+require __DIR__ . '/Schema.php';
 require __DIR__ . '/Site.php';
+require __DIR__ . '/StatusPage.php';
 require __DIR__ . '/Sweep.php';
 
 add_action('before_woocommerce_init', fn () => FeaturesUtil::declare_compatibility('custom_order_tables', __FILE__));
 
 (function (): void {
     $db = new Database();
-    $site = new Site($db);
+    $site = new Site();
     $changes = new Changes($db);
     $recorder = new Recorder($db, $site, $changes);
+    $emails = new Emails($db, $site);
+    $notes = new Notes($site);
+    $handover = new Handover($db, $site, $recorder, $changes, $emails, $notes);
+    $erasure = new Erasure($db, $site, $changes);
 
-    $site->register(__FILE__);
-    $recorder->register();
-    (new Handover($db, $site, $recorder))->register();
+    (new Installer($db, $site, $changes))->register(__FILE__);
     (new Sweep($db, $site, $changes, $recorder))->register(__FILE__);
-    (new Admin($db, new Problems($db, $site)))->register();
+    $recorder->register();
+    $emails->register();
+    $notes->register();
+    $handover->register();
+    $erasure->register();
+
+    add_action('woocommerce_loaded', function () use ($db, $site, $emails, $handover, $erasure): void {
+        $problems = new Problems($db, $site, $emails, $erasure);
+        (new Notices($site, $problems))->register();
+        (new OrderBox($db, $site, $emails))->register();
+        (new StatusPage($db, $site, $emails))->register(__FILE__);
+        (new Actions($site, $emails, $problems, $erasure, $handover))->register();
+    });
 })();

@@ -34,7 +34,8 @@ final class Comparison
             $this->awaitKabar($run['sender']);
             $mailbox = $this->site->mailpit->mailbox($run['sender']);
             if ($name === 'plugin') {
-                [$expected, $arrived] = [self::contents($alone, $alone), self::contents($mailbox, $alone)];
+                $expected = array_map(self::content(...), $alone);
+                $arrived = array_map(self::content(...), $mailbox);
             } else {
                 $causes = array_merge(...$run['orders']);
                 $due = array_filter($alone, fn (array $email): bool => in_array($email['cause'], $causes, true));
@@ -58,7 +59,8 @@ final class Comparison
     private function awaitKabar(string $sender): void
     {
         $sql = "select count(distinct json_extract(payload, '$.key')) as emails, sum(status = 'waiting') as waiting,
-            max(coalesce(error, warnings)) as complaint from kabar_outbox where instr(payload, '$sender')";
+            max(coalesce(error, warnings)) as complaint from kabar_outbox
+            where instr(from_base64(json_value(payload, '$.message.mime')), '$sender')";
         for ($deadline = time() + self::TIMEOUT; time() < $deadline; sleep(2)) {
             $rows = $this->site->database(fn (\wpdb $db): object => $db->get_row($sql));
             if (!$rows->waiting && $rows->complaint) {
@@ -71,24 +73,12 @@ final class Comparison
         throw new RuntimeException('Kabar has not sent all rows to Mailpit. Run "kabar doctor".');
     }
 
-    /**
-     * Leaves out a body that WooCommerce did not write, because Kabar derives one.
-     *
-     * @param list<array<string, mixed>> $mailbox
-     * @param list<array<string, mixed>> $alone
-     * @return list<string>
-     */
-    private static function contents(array $mailbox, array $alone): array
+    /** @param array<string, mixed> $email */
+    private static function content(array $email): string
     {
-        $originals = array_combine(array_map(self::summary(...), $alone), $alone);
-        return array_map(function (array $email) use ($originals): string {
-            $original = $originals[self::summary($email)] ?? $email;
-            $hashes = array_map(
-                fn (string $part): string => "$part=" . ($original[$part] ? crc32(serialize($email[$part])) : ''),
-                ['text', 'html', 'files', 'fromName', 'replyTo'],
-            );
-            return self::summary($email) . ' ' . implode(' ', $hashes);
-        }, $mailbox);
+        $hash = fn (string $part): string => "$part=" . crc32(serialize($email[$part]));
+        $hashes = array_map($hash, ['text', 'html', 'files', 'fromName', 'addresses', 'replyTo']);
+        return self::summary($email) . ' ' . implode(' ', $hashes);
     }
 
     /**

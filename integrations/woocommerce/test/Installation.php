@@ -49,18 +49,33 @@ final class Installation
 
     public function saveTables(): void
     {
-        $this->database(fn (\wpdb $db) => $this->copy($db, $db->prefix, "$this->storage$db->prefix"));
+        $this->copyTables('', $this->storage);
+    }
+
+    /** The arguments are the names of copies; the shop itself has the empty name. */
+    public function copyTables(string $from, string $to): void
+    {
+        $this->database(fn (\wpdb $db) => $this->copy($db, "$from$db->prefix", "$to$db->prefix"));
     }
 
     /** kabar_outbox stays, so Kabar may run all the time, or only for the comparison. */
     public function restoreTables(bool $withPlugin): void
     {
-        $this->database(fn (\wpdb $db) => $this->copy($db, "$this->storage$db->prefix", $db->prefix));
+        $this->copyTables($this->storage, '');
         if ($withPlugin) {
             $link = "$this->folder/wp-content/plugins/kabar-emails";
             file_exists($link) || symlink(dirname(__DIR__) . '/kabar-emails', $link);
-            $this->request(fn () => self::activate(self::PLUGIN));
+            $this->request(function (): void {
+                self::activate(self::PLUGIN);
+                self::skipTest();
+            });
         }
+    }
+
+    /** As if Kabar had delivered the test email of a first installation. */
+    public static function skipTest(): void
+    {
+        update_option('kabar_emails_site', ['awaits_test' => false] + get_option('kabar_emails_site'));
     }
 
     public static function activate(string $plugin): void

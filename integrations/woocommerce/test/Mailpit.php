@@ -39,11 +39,17 @@ final class Mailpit
                 'html' => rtrim(str_replace("\r\n", "\n", $email->HTML)),
                 'files' => $files,
                 'fromName' => str_replace($sender, '', $email->From->Name),
+                'addresses' => [$email->From->Address, $email->To, $email->Cc],
+                'byKabar' => (bool) preg_match('/^X-Kabar-Event-Id:/mi', $source),
                 'replyTo' => $email->ReplyTo[0]->Address ?? '',
                 'cause' => preg_match('/^X-Cause: (\S+)/m', $source, $cause) ? $cause[1] : '',
             ];
-            foreach ([...$email->To ?? [], ...$email->Cc ?? [], ...$email->Bcc ?? []] as $recipient) {
-                $mailbox[] = ['to' => $recipient->Address] + $entry;
+            // Each of Kabar's copies has one recipient, whatever its headers say.
+            $recipients = $entry['byKabar'] && preg_match('/^\s+for <(.+?)>;/m', $source, $received)
+                ? [$received[1]]
+                : array_column([...$email->To ?? [], ...$email->Cc ?? [], ...$email->Bcc ?? []], 'Address');
+            foreach ($recipients as $recipient) {
+                $mailbox[] = ['to' => $recipient] + $entry;
             }
         }
         return $mailbox;

@@ -56,6 +56,9 @@ final class Run
             foreach ($steps as $index => $step) {
                 ['writes' => $writes, 'state' => $complete] = $reference[$id][$index];
                 $before = $after;
+                if ($this->withPlugin && in_array($complete[$id], ['cancelled', 'refunded'], true)) {
+                    Request::run(Story::sweep(...)); // after this step, it would leave out the earlier emails
+                }
                 for ($attempt = 1; $attempt === 1 || ($after === $before && $after !== $complete); $attempt++) {
                     $this->attempt($id, $step, $attempt < 3 && !in_array($step, Story::UNRECORDED) ? $writes : 0);
                     $after = Request::run(fn (): array => Story::state($id));

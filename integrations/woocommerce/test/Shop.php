@@ -26,7 +26,7 @@ final class Shop
         $site->dropTables();
         $site->request(function (): void {
             require_once ABSPATH . 'wp-admin/includes/upgrade.php';
-            wp_install('Tea & Co.', 'admin', 'staff@example.com', false);
+            wp_install('Tea & Co.', 'admin', 'staff@example.com', false, language: (string) getenv('SITE_LOCALE'));
         }, ['WP_INSTALLING' => true, 'WP_SITEURL' => 'http://shop.test']);
         $site->request(fn () => Installation::activate('woocommerce/woocommerce.php'));
         $site->request(fn () => self::configure($site->storage));
@@ -127,6 +127,7 @@ final class Shop
         $plugins = array_intersect_key(get_plugins(), array_flip(get_option('active_plugins')));
         return implode(', ', [
             'WordPress ' . get_bloginfo('version'),
+            sprintf('%s ("%s")', get_locale(), __('Completed order', 'woocommerce')),
             ...array_map(fn (array $it): string => "{$it['Name']} {$it['Version']}", array_values($plugins)),
             \WC_Data_Store::load('order')->get_current_class_name(),
         ]);

@@ -12,7 +12,7 @@ spl_autoload_register(function (string $class): void {
     }
 });
 
-$all = ['prepare', 'alone', 'plugin', 'faults', 'control', 'cases', 'compare'];
+$all = ['prepare', 'alone', 'plugin', 'faults', 'control', 'cases', 'keys', 'admin', 'kabar', 'compare'];
 [$folder, $storage, $stages] = [$argv[1] ?? '', $argv[2] ?? '', array_slice($argv, 3) ?: $all];
 if (!is_file("$folder/wp-config.php") || !in_array($storage, ['hpos', 'posts'], true) || array_diff($stages, $all)) {
     fwrite(STDERR, 'Usage: php check.php WORDPRESS_FOLDER hpos|posts [' . implode('] [', $all) . "]\n");
@@ -29,6 +29,9 @@ foreach ($stages as $stage) {
         'alone', 'plugin' => (new Run($site, $stage))->withoutFaults(),
         'faults', 'control' => (new Run($site, "$stage-$seed"))->withFaults($seed),
         'cases' => (new Cases($site))->run(),
+        'keys' => (new KeyCases($site))->run(),
+        'admin' => (new AdminCases($site))->run(),
+        'kabar' => (new KabarCases($site))->run(),
         'compare' => (new Comparison($site))->run(),
     } && $passed;
 }

@@ -20,8 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Replays rows that the plugin of integrations/woocommerce and that of 0.4.0 wrote in WooCommerce
- * 10.7.0. Each file is the output of {@code select type, payload from kabar_outbox order by id}.
+ * Replays rows that the plugins of Kabar 0.4.0 and 0.5.0 wrote in WooCommerce 10.7.0. Each file is
+ * the output of {@code select type, payload from kabar_outbox order by id}.
  */
 @WholeService
 class WooCommerceExampleIT {

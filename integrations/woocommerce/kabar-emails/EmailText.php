@@ -1,0 +1,57 @@
+<?php
+
+declare(strict_types=1);
+
+namespace KabarEmails;
+
+/** Describes a record of Emails, as plain text. */
+final class EmailText
+{
+    public static function time(object $email): string
+    {
+        return (string) wp_date(wc_date_format() . ' ' . wc_time_format(), (int) $email->created_at);
+    }
+
+    public static function state(object $email): string
+    {
+        return $email->state === 'kabar' ? self::delivery($email) : match ($email->delivery ?: $email->state) {
+            /* translators: %s: the name of a plugin */
+            'blocked' => sprintf(__('Not sent: %s was set to block all emails.', 'kabar-emails'), $email->reason),
+            'other' => __("Left to another plugin, which has replaced WooCommerce's mailer.", 'kabar-emails'),
+            'sent' => __('Sent without Kabar.', 'kabar-emails') . " $email->reason",
+            'failed' => __('WordPress failed to send it.', 'kabar-emails') . " $email->reason",
+            default => __('WordPress began to send it, with an unknown outcome.', 'kabar-emails') . " $email->reason",
+        };
+    }
+
+    private static function delivery(object $email): string
+    {
+        [$delivery, $reason] = explode(' ', "$email->delivery ");
+        /* translators: %s: a date and time */
+        $delay = $email->is_late ? sprintf(__('Delayed since %s.', 'kabar-emails'), self::time($email)) . ' ' : '';
+        $stale = $email->has_row ? '' : __('This was the last report; the support page is current.', 'kabar-emails');
+        return trim(match ($delivery) {
+            'waiting' => $delay . __('Waiting for Kabar.', 'kabar-emails'),
+            'accepted' => $delay . __('Kabar has it, but has not reported it as sent.', 'kabar-emails'),
+            'sent' => __('Sent by Kabar.', 'kabar-emails'),
+            'rejected' => __('Not sent: Kabar rejected it.', 'kabar-emails') . " $email->error$stale",
+            'failed' => __('Not delivered: it bounced, or the provider dropped it.', 'kabar-emails') . " $stale",
+            'attention' => self::reason($reason) . " $stale",
+            'discarded' => __('Discarded in Kabar, or expired.', 'kabar-emails'),
+            'erased' => __("Not sent: the customer's data was erased.", 'kabar-emails'),
+            default => __('Its outcome is unknown here. Look it up on the support page.', 'kabar-emails'),
+        });
+    }
+
+    private static function reason(string $code): string
+    {
+        return match ($code) {
+            'OUTCOME_UNKNOWN' => __('It may have been sent. Find out before you send it again.', 'kabar-emails'),
+            'REJECTED' => __('Not sent: the mail server rejected the address or the content.', 'kabar-emails'),
+            'CREDENTIALS_REFUSED' => __("Not sent: the mail server rejected Kabar's account.", 'kabar-emails'),
+            'PROVIDER_UNAVAILABLE' => __('Not sent: the mail server was unavailable for too long.', 'kabar-emails'),
+            /* translators: %s: a code, such as UNEXPECTED */
+            default => sprintf(__('Not sent (%s). The support page shows why.', 'kabar-emails'), $code),
+        };
+    }
+}

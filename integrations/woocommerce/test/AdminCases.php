@@ -1,0 +1,172 @@
+<?php
+
+declare(strict_types=1);
+
+namespace KabarEmails\Test;
+
+use Automattic\WooCommerce\Internal\Admin\EmailPreview\EmailPreview;
+use WP_REST_Request;
+
+/** What wp-admin shows must be true. The cases write Kabar's columns themselves. */
+final class AdminCases extends CaseSet
+{
+    protected function checkAMailServerThatIsDown(): void
+    {
+        $this->request(self::payTwice(...));
+        $this->sql("update {prefix}rows set status = 'done'");
+        $this->expect(['', []], [$this->notices(), $this->notes()]);
+
+        $this->sql('update {prefix}rows set created_at = created_at - interval 10 minute');
+        $this->sql('update {prefix}kabar_emails set created_at = created_at - 600');
+        $this->expectTexts(['Customers are not getting', 'None is lost', "#{$this->orderId()}<"], $this->notices());
+        $this->expectTexts(['Delayed since', 'customer0@example.com', 'store@example.com'], $this->orderPage());
+        $this->expect('critical', $this->health()['status']);
+
+        $this->sql("update {prefix}rows set outcome = concat('sent ', uuid())");
+        $this->expect(['', 5], [$this->notices(), substr_count($this->orderPage(), 'Sent by Kabar.')]);
+    }
+
+    protected function checkARefusedAddressUntilItsResendIsSent(): void
+    {
+        $this->step('note');
+        $this->sql("update {prefix}rows set status = 'done', outcome = concat('attention ', uuid(), ' REJECTED')");
+        $this->expectTexts(['were not delivered', "#{$this->orderId()}<"], $this->notices());
+        $this->expectText('the mail server rejected the address', $this->orderPage());
+        $this->expectText('customer0@example.com', $this->statusPage());
+        $this->sql("update {prefix}rows set outcome = concat('sent ', uuid())");
+        $this->expect('', $this->notices());
+
+        $this->sql("update {prefix}rows set outcome = concat('failed ', uuid())");
+        $this->request(Story::sweep(...));
+        $this->expectText('were not delivered', $this->notices());
+    }
+
+    protected function checkOutcomesOutlastTheirRows(): void
+    {
+        $this->step('pay');
+        $this->sql("update {prefix}rows set status = 'done',
+            outcome = elt(id, 'sent id', 'failed id', 'attention id REJECTED', 'attention id OUTCOME_UNKNOWN')");
+        $this->request(Story::sweep(...));
+        // Other emails get their ids, as in a table that was created anew.
+        $this->sql("update {prefix}rows set outcome = 'sent id', created_at = created_at + interval 8 day");
+        $this->sql('delete from {prefix}rows where id > 2');
+        $page = $this->orderPage();
+        $this->expectTexts(['it bounced', 'rejected the address', 'may have been sent', 'outcome is unknown'], $page);
+        $this->expect([1, 4], [substr_count($page, 'Sent by Kabar.'), substr_count($page, 'Hide from notices')]);
+        $this->press('undelivered');
+        $this->expect('', $this->notices());
+    }
+
+    protected function checkAManualEmailIsNotCalledSent(): void
+    {
+        $this->page(function (): void {
+            $order = self::order('card');
+            $_POST['wc_order_action'] = 'send_order_details';
+            \WC_Meta_Box_Order_Actions::save($order->get_id(), $order);
+            rest_do_request(new WP_REST_Request('POST', "/wc/v3/orders/{$order->get_id()}/actions/send_order_details"));
+        });
+        $note = 'An email to the customer was requested. The box "Kabar" shows its delivery.';
+        $this->expect([$note, $note], array_map(html_entity_decode(...), $this->notes()));
+    }
+
+    protected function checkWpMailSmtpBlocksOnlyWithDoNotSend(): void
+    {
+        $this->request(fn () => Installation::activate('wp-mail-smtp/wp_mail_smtp.php'));
+        $set = fn (bool $on): mixed => $this->request(
+            fn () => \WPMailSMTP\Options::init()->set(['general' => ['do_not_send' => $on]], false, false),
+        );
+        $this->expectBlocking('WP Mail SMTP', fn () => $set(true), fn () => $set(false));
+    }
+
+    protected function checkDisableEmailsBlocks(): void
+    {
+        $plugin = 'disable-emails/disable-emails.php';
+        // It defines wp_mail, so it must be loaded before WordPress does.
+        $on = fn (): bool => update_option('active_plugins', [$plugin, ...get_option('active_plugins')]);
+        $off = fn () => deactivate_plugins($plugin);
+        $this->expectBlocking('Disable Emails', fn () => $this->request($on), fn () => $this->page($off));
+    }
+
+    protected function checkPreWpMailIsNamedAndNeverRun(): void
+    {
+        $this->expect(0, $this->request(function (): int {
+            add_filter('pre_wp_mail', '__return_false');
+            Story::step('pay', self::order('card'));
+            return did_filter('pre_wp_mail') + did_action('phpmailer_init');
+        }));
+        $this->expect(self::PAID, $this->rows());
+        $this->expectText('for Kabar: Dokan<', $this->statusPage(fn (): bool => add_filter('pre_wp_mail', 'dokan')));
+    }
+
+    protected function checkErasureDeletesWhatWaits(): void
+    {
+        $this->step('pay');
+        $this->sql('delete from {prefix}kabar_emails where outbox_id = 1'); // as after a crash
+        $this->step('refund-item', constants: self::DEFERRED);
+        $this->crashBeforeTheFirstRow('card', 'completed');
+        $this->step('note', 'reopened');
+        $this->sql("insert into {prefix}rows (type, payload) values ('email', 'no JSON')");
+        $this->page(function (): void {
+            update_option('woocommerce_erasure_request_removes_order_data', 'yes');
+            foreach (apply_filters('wp_privacy_personal_data_erasers', []) as $eraser) {
+                $eraser['callback']('Customer0@example.com', 1);
+            }
+        });
+        $this->runQueue();
+        $this->request(Story::sweep(...));
+        $this->expect([null, 'customer_note'], $this->rows());
+        $recipients = 'select recipient from {prefix}kabar_emails where recipient is not null';
+        $this->expect(['customer7@example.com'], $this->sql($recipients));
+        $this->expect(4, substr_count($this->orderPage(), 'data was erased'));
+        $this->expectText("kabar erase --address 'Customer0@example.com'", html_entity_decode($this->notices()));
+        $this->press('erased');
+        $this->expect('', $this->notices());
+
+        $this->request(fn (): bool => self::order('reopened')->delete(true));
+        $this->expect([], $this->sql($recipients));
+    }
+
+    protected function checkWooCommercesTestEmailHasNoReference(): void
+    {
+        $this->page(function (): void {
+            $preview = wc_get_container()->get(EmailPreview::class);
+            $preview->set_email_type('WC_Email_Customer_Completed_Order');
+            $preview->get_email()->send('staff@example.com', 'Test', $preview->render(), '', []);
+        });
+        $row = json_decode($this->sql('select payload from {prefix}rows')[0], true);
+        $this->expect([], array_intersect(['reference', 'customerEmail'], array_keys($row)));
+    }
+
+    protected function checkTheStatusPage(): void
+    {
+        $page = $this->statusPage();
+        $this->expectTexts(['grant select', 'EMAIL_ALLOWED_SENDERS=shop@example.com', 'SMTP_ENVELOPE_ONLY'], $page);
+        $this->press('support', $page, 'https://support.test/#1');
+        $this->expectText("href=\"https://support.test/#{$this->orderId()}\"", $this->orderPage());
+    }
+
+    private function expectBlocking(string $name, callable $block, callable $allow): void
+    {
+        $this->crashBeforeTheFirstRow('card', 'pay');
+        $block();
+        $this->request(Story::sweep(...));
+        $this->step('note');
+        $this->expectText("<code>$name</code>", $this->notices());
+        $this->expect('killed', $this->request(function (): void {
+            Request::dieAtWrite(1, "kabar_changes set state = 'stored', pending");
+            Story::step('completed', self::order('card'));
+        }));
+        $allow();
+        $this->request(Story::sweep(...));
+        $this->expect([[], [], []], [$this->rows(), $this->mailbox(), $this->notes()]);
+        $this->expect(5 + 1 + 2, substr_count($this->orderPage(), "Not sent: $name"));
+        $this->step('note');
+        $this->expect([['customer_note'], ''], [$this->rows(), $this->notices()]);
+    }
+
+    /** @param list<string> $parts */
+    private function expectTexts(array $parts, string $text): void
+    {
+        array_map(fn (string $part) => $this->expectText($part, $text), $parts);
+    }
+}
