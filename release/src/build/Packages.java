@@ -16,8 +16,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes the Django wheel and the Composer archive, so that a release needs neither Python nor PHP.
- * It runs on Maven's JDK, which may be 17: {@code java Packages.java CHECKOUT FOLDER}.
+ * Writes the Django wheel, the Composer archive and the WordPress plugin, so that a release needs
+ * neither Python nor PHP. It runs on Maven's JDK, which may be 17: {@code java Packages.java
+ * CHECKOUT FOLDER}.
  */
 final class Packages {
 
@@ -32,6 +33,8 @@ final class Packages {
     byte[] license = Files.readAllBytes(checkout.resolve("LICENSE"));
     wheel(checkout.resolve("integrations/django"), license, output.resolve("django"));
     composerArchive(checkout.resolve("integrations/php"), license, output.resolve("php"));
+    wordPressPlugin(
+        checkout.resolve("integrations/woocommerce"), license, output.resolve("woocommerce"));
   }
 
   private static void wheel(Path source, byte[] license, Path output)
@@ -76,6 +79,13 @@ final class Packages {
     files.put("LICENSE", license);
     String version = value(source.resolve("composer.json"), "version");
     zip(files, output.resolve("kabar-mailer-" + version + ".zip"));
+  }
+
+  /** WordPress replaces an installed plugin only if the zip's folder has the same name. */
+  private static void wordPressPlugin(Path source, byte[] license, Path output) throws IOException {
+    Map<String, byte[]> files = read(source, "kabar-emails/.*\\.(php|sql|txt)");
+    files.put("kabar-emails/LICENSE", license);
+    zip(files, output.resolve("kabar-emails.zip"));
   }
 
   /** Reads a string, or a list of one string, from a line of TOML or JSON. */

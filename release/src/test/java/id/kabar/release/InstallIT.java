@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,6 +164,13 @@ class InstallIT {
     assertThat(folder.resolve("templates")).as("which Compose mounts").isDirectory();
     assertThat(folder.resolve("integrations/django")).isDirectoryContaining("glob:**.whl");
     assertThat(folder.resolve("integrations/php")).isDirectoryContaining("glob:**.zip");
+    try (var plugin =
+        new ZipFile(folder.resolve("integrations/woocommerce/kabar-emails.zip").toFile())) {
+      assertThat(plugin.stream().map(ZipEntry::getName))
+          .contains(
+              "kabar-emails/kabar-emails.php", "kabar-emails/mysql.sql", "kabar-emails/readme.txt")
+          .allMatch(name -> name.startsWith("kabar-emails/"));
+    }
     assertThat(MarkdownLinks.brokenIn(folder)).isEmpty();
   }
 
