@@ -15,6 +15,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.Erased;
+import id.kabar.notification.maintenance.Pruning;
 import id.kabar.notification.orderservice.GivenClient;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.redelivery.Redeliveries;
@@ -551,7 +552,7 @@ class ShopOutcomesIT {
   }
 
   @Test
-  void settledEmailIsDatedAtItsRowAndItsCopyStaysInDoubt() {
+  void settledEmailIsDatedAtItsRowButNotPrunedEarlyAndItsCopyStaysInDoubt() {
     NewEmail copy = GivenStore.shopCopyOf(email);
     store.possiblySent.remember(id(email), Instant.parse("2020-01-02T03:04:05Z"));
     tableHas("sent");
@@ -559,6 +560,8 @@ class ShopOutcomesIT {
     restored.read();
 
     store.enqueue(email, copy);
+    store.statements.update(
+        SqlFile.read(Pruning.class, "prune-ledger.sql"), Map.of("retention", "P45D", "batch", 10));
 
     assertThat(
             store.texts(
@@ -568,6 +571,24 @@ class ShopOutcomesIT {
         .startsWith("2020-01-02 03:04:05")
         .contains("earliest possible time");
     assertThat(store.claimOnly(copy).unknown()).isNotNull();
+  }
+
+  @Test
+  void bounceThatItsRowHasClosedNoLongerCountsAsUndelivered() {
+    play("send bounce");
+    store.run(
+        "insert into delivery_report (id, message_id, kind, at, event_id) values ('r', 'm', 'BOUNCED', now(), ?)",
+        id(email));
+    tableHas("sent");
+
+    rewind();
+    restored.read();
+
+    assertThat(store.texts("select id from standing_failure")).isEmpty();
+    assertThat(store.texts("select warnings from processed_event"))
+        .singleElement()
+        .asString()
+        .contains("resent or delivered");
   }
 
   /** Applies each word to the email or its latest resend, and returns the last posted outcomes. */

@@ -201,6 +201,20 @@ class DeadLetterPageIT extends RunningService {
   }
 
   @Test
+  void oneDecisionCoversOnlyTheShopsCopies() {
+    List<UUID> events = rejected(2);
+    jdbc.sql("update processed_event set copy_of = ? where event_id = ?").params(events).update();
+    open();
+
+    browser.find("[name=copies]").sendKeys("Only", Keys.TAB);
+
+    eventually().until(() -> browser.all("#letters tr").size() == 1);
+    browser.shows("#letter-" + idOf(events.getLast()), "shop’s copy");
+    browser.click("#discard-all");
+    browser.shows("#act-text", "1 open dead letter among the shop’s copies will be discarded.");
+  }
+
+  @Test
   void aReaderIsOfferedNoAction() {
     long id = idOf(rejected());
 
