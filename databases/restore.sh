@@ -139,6 +139,9 @@ begin
   elsif to_regclass('public.outbox_audit') is not null then -- the migrations read this
     update public.outbox_audit set count = 1 where action = 'restore' and at >= now();
   end if;
+  if to_regclass('public.row_outcome') is not null then -- a row may say "sent" from before its bounce
+    update public.row_outcome set due = true, changed_at = now() where outcome = 'failed' and row_keys <> '{}';
+  end if;
 end $$;
 SQL
 }

@@ -915,6 +915,9 @@ begin
     if outcomes && '{sent, failed}' then
         perform settle_as_sent(event, latest, case when 'failed' = any(outcomes) then 'failed' else 'sent' end, lost);
     elsif 'erased' = any(outcomes) then
+        -- If the ledger has the erasure, the latest resend has followed it.
+        perform mark_erased(array[latest])
+        where not exists (select from with_resends(event) join processed_event using (event_id) where state = 'ERASED');
         perform mark_erased(array[event]);
     elsif 'discarded' <> all(outcomes) then
         -- The next posts correct the row if the ledger knows better.
@@ -924,10 +927,12 @@ begin
         perform settle_by_attention(latest, split_part(outcomes[1], ' ', 2));
     elsif not exists (select from dead_letter where event_id = event and state = 'DISCARDED')
           and exists (select from processed_event where event_id = event and state in ('UNSENT', 'SENDING')) then
-        -- Never a resend, which may have followed the discard.
         perform withdraw_email(event, 'WITHDRAWN', 'discarded before a restore', reopen => false);
         perform discard_dead_letters(array(select id from dead_letter where event_id = event),
                                      'notification-service', 'discarded according to the shop''s outbox', withdrawn => true);
+    elsif latest <> event then
+        -- The resend may have been discarded, or have followed the discard.
+        perform settle_by_attention(latest, 'it or this resend was discarded');
     end if;
     return null;
 end $$;

@@ -43,6 +43,7 @@ CREATE FUNCTION public.declare_shop_restore() RETURNS void
 	select current_user, 'restore', to_json(coalesce(
 		(select max(created_at) from public.orders), (select min(installed_on) from public.flyway_schema_history))) #>> '{}', 0;
 	update public.row_comparison set untraced_at = clock_timestamp();
+	update public.row_outcome set due = true, changed_at = now() where outcome = 'failed' and row_keys <> '{}';
 $$;
 
 CREATE FUNCTION public.declare_shop_restore_by_update() RETURNS trigger

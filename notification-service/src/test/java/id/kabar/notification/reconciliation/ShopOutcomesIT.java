@@ -500,6 +500,7 @@ class ShopOutcomesIT {
     "send bounce resend,        failed,    OUTCOME_UNKNOWN",
     "send bounce resend send,   failed,    BOUNCED",
     "reject resend,             failed,    BOUNCED",
+    "reject resend,             erased,",
     "reject resend,             attention, OUTCOME_UNKNOWN"
   })
   void restoreSendsNothingAndListsOnlyWhatNoResendHasSettled(
@@ -538,10 +539,25 @@ class ShopOutcomesIT {
     assertThat(posted()).isEqualTo(Map.of(id(email), outcome));
   }
 
-  /** Version 0.5.0 wrote "discarded" for an email that a resend had replaced. */
   @ParameterizedTest
-  @CsvSource({"send resend, sent", "reject resend, discarded"})
-  void outcomeOfTheOriginalDoesNotCloseItsWaitingResend(String inBackup, String outcome) {
+  @ValueSource(strings = {"reject resend", "discard resend"})
+  void resendThatMayHaveBeenDiscardedIsLeftToAPerson(String inBackup) {
+    play(inBackup);
+    List<String> resend = store.texts("select event_id from inbox");
+    tableHas("discarded");
+
+    rewind();
+    restored.read();
+
+    assertThat(store.texts("select event_id from inbox")).isEmpty();
+    assertThat(store.texts("select event_id from dead_letter where state = 'OPEN'"))
+        .isEqualTo(resend);
+    assertPostsAttention("OUTCOME_UNKNOWN");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"send resend, sent", "reject resend erase resend, erased"})
+  void earlierOutcomeDoesNotCloseAWaitingResend(String inBackup, String outcome) {
     play(inBackup);
     tableHas(outcome);
 
@@ -604,6 +620,7 @@ class ShopOutcomesIT {
         case "reject" -> store.deadLetter(store.claimOnly(latest), Cause.REJECTED);
         case "timeout" -> store.deadLetter(store.claimOnly(latest), Cause.OUTCOME_UNKNOWN);
         case "discard" -> store.waiting.discard(id(latest), "ani", "test");
+        case "erase" -> store.results.markErased(List.of(new Erased(store.claimOnly(latest))));
         case "dismiss" ->
             store.texts(
                 "select discard_dead_letters(array(select id from dead_letter), 'ani', 'called')");

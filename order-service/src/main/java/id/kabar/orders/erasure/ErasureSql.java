@@ -59,6 +59,16 @@ final class ErasureSql {
       where id = any(:orders::uuid[]) and order_number is not null and former_emails is not null
       """;
 
+  static final String ADDRESSES_OF_NUMBERS =
+      """
+      select order_number, unnest(former_emails || customer_email::text) as address
+      from orders, repeated_erasure
+      where salt = ? and order_number = any(order_numbers) and id <> all(ids)
+      """;
+
+  static final String LIST_ORDER =
+      "update repeated_erasure set ids = ids || id from orders where order_number = ? and salt = ?";
+
   static final String RECORD =
       """
       insert into shop_change (type, payload)

@@ -63,6 +63,14 @@ class Erasures implements ChangeType {
   private record FoundEmail(
       String id, String eventId, OffsetDateTime createdAt, String customerEmail) {}
 
+  private record Address(String orderNumber, String address) {
+
+    ErasedAddress digest() {
+      return ErasedAddress.parse(address)
+          .orElseGet(() -> ErasedAddress.of(new EmailAddress(address), orderNumber, List.of()));
+    }
+  }
+
   /** The customer's orders, and the emails to them that belong to none of those. */
   private record Matches(List<Found> orders, List<FoundEmail> emails) {
 
@@ -111,6 +119,16 @@ class Erasures implements ChangeType {
   public void repeat(String payload) {
     Request request =
         jdbc.sql(ErasureSql.BEGIN_REPEAT).param(payload).query(Erasures::repeated).single();
+    // A lost order may have been reported again already, with an address that it had before.
+    for (Address it :
+        jdbc.sql(ErasureSql.ADDRESSES_OF_NUMBERS)
+            .param(request.salt())
+            .query(Address.class)
+            .list()) {
+      if (recovery.wasErased(it.orderNumber(), new EmailAddress(it.address()), it.digest())) {
+        jdbc.sql(ErasureSql.LIST_ORDER).params(it.orderNumber(), request.salt()).update();
+      }
+    }
     erase(request);
     jdbc.sql(ErasureSql.FINISH_REPEAT).param("salt", request.salt()).update();
   }
@@ -221,14 +239,8 @@ class Erasures implements ChangeType {
 
   /** Event ids alone would not identify a corrected order that has no event, or another total. */
   private UUID[] addressIds(Matches found, UUID salt) {
-    return statement(ErasureSql.ADDRESSES_OF_ORDERS, found)
-        .query(
-            (row, _) -> {
-              var address = new EmailAddress(row.getString("address"));
-              var digest = ErasedAddress.of(address, row.getString("order_number"), List.of());
-              return ErasedAddress.parse(address.value()).orElse(digest).idIn(salt);
-            })
-        .list()
+    return statement(ErasureSql.ADDRESSES_OF_ORDERS, found).query(Address.class).list().stream()
+        .map(it -> it.digest().idIn(salt))
         .toArray(UUID[]::new);
   }
 

@@ -107,8 +107,9 @@ final class RecoverySql {
   static final String FORMER_ONLY_ERASURES =
       "select salt, digest from repeated_erasure where former_only";
 
+  /** A payload with a backslash may have the text in escaped form. */
   static final String LOST_CHANGES =
-      "select payload from shop_change where lost and type = ? and payload is not null";
+      "select payload from shop_change where lost and type = ? and (strpos(payload, ?) > 0 or strpos(payload, chr(92)) > 0)";
 
   static final String FORMER_ADDRESSES =
       "select json_build_object('salt', salt, 'digest', digest, 'keptIds', kept_ids) from repeated_erasure where former_only and salt = any(?)";

@@ -213,7 +213,7 @@ public class RecoveryState {
 
   /** Whether a lost erasure removed this former address from an order before it had this event. */
   public boolean followedLostErasure(UUID event, UUID order, EmailAddress former) {
-    return lostChanges(ChangeType.ERASURE)
+    return lostChanges(ChangeType.ERASURE, order.toString())
         .filter(
             it ->
                 ErasedAddress.matches(
@@ -222,11 +222,11 @@ public class RecoveryState {
         .anyMatch(kept -> kept.contains(order.toString()) && !kept.contains(event.toString()));
   }
 
-  /** The payloads of a {@link ChangeType} that are yet to be repeated. */
-  public Stream<JsonNode> lostChanges(String type) {
+  /** The payloads of a {@link ChangeType} that are yet to be repeated and may contain the text. */
+  public Stream<JsonNode> lostChanges(String type, String text) {
     return jdbc
         .sql(RecoverySql.LOST_CHANGES)
-        .param(type)
+        .params(type, text)
         .query((row, _) -> parse(row.getString(1)))
         .list()
         .stream();

@@ -87,7 +87,7 @@ record CorrectionsFirst(
   /** The addresses of an order's lost corrections, or the digests that have replaced them. */
   private List<EmailAddress> lostAddressesOf(String number) {
     return recovery
-        .lostChanges(ChangeType.CORRECTION)
+        .lostChanges(ChangeType.CORRECTION, number)
         .filter(it -> number.equals(it.path("orderNumber").stringValue("")))
         .flatMap(
             it ->

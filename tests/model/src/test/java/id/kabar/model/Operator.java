@@ -25,10 +25,12 @@ final class Operator {
   }
 
   void replay() {
+    guarantees.resends.noteSentByPerson(this::isOpen);
     world.notificationService.post("/dead-letters/replay", Map.of());
   }
 
   void forceReplay() {
+    guarantees.resends.noteSentByPerson(this::isOpen);
     openEmails().forEach(guarantees.duplicates::permitForcedReplay);
     world.notificationService.post(
         "/dead-letters/replay", Map.of("force", true, "reason", "checked"));
@@ -94,6 +96,10 @@ final class Operator {
     copies.forEach(guarantees.ledger::permitAsSent);
     Guarantee.COPIES_ARE_LISTED_APART.require(
         openEmails().equals(others), () -> openEmails() + " are open, not " + others);
+  }
+
+  private boolean isOpen(EmailName email) {
+    return openEmails().stream().map(guarantees.ledger::nameOf).anyMatch(email::equals);
   }
 
   private List<UUID> openEmails() {

@@ -1,9 +1,11 @@
 package id.kabar.model;
 
 import id.kabar.model.SimulatedProvider.Message;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Checks that a row shows the resend that has replaced its email, and that a restore heeds it. */
 final class Resends {
@@ -17,6 +19,9 @@ final class Resends {
   private final Set<Message> inTable = new HashSet<>();
 
   private final Set<Message> forgotten = new HashSet<>();
+
+  /** One entry for each forgotten resend that no person has repeated yet. */
+  private final List<EmailName> repeatable = new ArrayList<>();
 
   Resends(World world, Shop shop, Ledger ledger, Duplicates duplicates) {
     this.world = world;
@@ -39,15 +44,27 @@ final class Resends {
   void noteLedgerLost() {
     // Limit: an outcome that the backup has yet to post counts as newer than its row.
     inTable.removeIf(each -> ledger.unposted().contains(each.email()));
-    // Limit: if neither the ledger nor a row shows a resend, support may repeat it without a
-    // warning.
     for (Message resend : accepted()) {
       if (!inTable.contains(resend)
           && !ledger.received().contains(resend.key())
           && forgotten.add(resend)) {
-        duplicates.permitResend(resend.email());
+        if (world.provider.supportsIdempotencyKeys() && outcomeOf(resend).isEmpty()) {
+          // Limit: without an outcome, Kabar repeats the replaced email under its own key.
+          duplicates.permitResend(resend.email());
+        } else {
+          repeatable.add(resend.email());
+        }
       }
     }
+  }
+
+  /**
+   * Limit: if neither the ledger nor a row shows a resend, a person repeats it without a warning.
+   */
+  void noteSentByPerson(Predicate<EmailName> selected) {
+    List<EmailName> repeated = repeatable.stream().filter(selected).toList();
+    repeated.forEach(duplicates::permitResend);
+    repeatable.removeAll(repeated);
   }
 
   void checkAfterRecovery() {

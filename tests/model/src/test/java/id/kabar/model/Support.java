@@ -64,6 +64,7 @@ final class Support {
   }
 
   private boolean postToOrder(Customer customer, String route, Map<String, ?> body) {
+    guarantees.resends.noteSentByPerson(email -> email.customer().equals(customer.number));
     return entrances
         .orderIdOf(customer)
         .map(id -> world.notificationService.post("/orders/" + id + route, body).succeeded())
@@ -107,6 +108,9 @@ final class Support {
     if (warned) {
       request.put("acceptDuplicate", true);
       reply = post(email, "/send-again", request);
+    }
+    if (reply.succeeded()) {
+      guarantees.resends.noteSentByPerson(each -> each.equals(nameOf(email)));
     }
     if (reply.succeeded() && warned) {
       guarantees.duplicates.permitForcedReplay(Views.idOf(email));

@@ -97,6 +97,7 @@ class RestoreScriptIT {
         create table orders as select timestamptz '2026-02-15' as created_at;
         create table outbox_audit (at timestamptz default clock_timestamp(), operator text, action text, selected text, count int);
         create table row_comparison as select null::timestamptz as untraced_at;
+        create table row_outcome as select unnest('{sent, failed}'::text[]) as outcome, array['1@1'] as row_keys, false as due, now() as changed_at;
         """);
 
     Programs.Result restore = restore(orders, dump(orders), "--shop-restored");
@@ -106,6 +107,7 @@ class RestoreScriptIT {
             orders.texts(
                 "select action from outbox_audit, orders, row_comparison where selected::timestamptz = created_at and untraced_at >= at"))
         .containsExactly("restore");
+    assertThat(orders.texts("select outcome from row_outcome where due")).containsExactly("failed");
   }
 
   @Test

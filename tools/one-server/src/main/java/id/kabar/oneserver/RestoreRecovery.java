@@ -27,7 +27,7 @@ public record RestoreRecovery(
   public static final String STEPS =
       """
       1. Unless the shop's table has kept them, repeat support's address corrections since the backup, then the erasures and discards. Use their original options, such as `--former-only`.
-      2. If `./kabar reconcile` names an unchecked period, have the shop report again what happened then, with corrected addresses and the original times, and without erased customers. Added tracking, requested emails and reports without their time can be mailed twice. Then run `./kabar reconcile --accept-restore`.
+      2. If `./kabar reconcile` names an unchecked period, have the shop report again what happened then, with corrected addresses and the original times, and without erased customers. Added tracking, requested emails and reports without their time can be mailed twice. Before sending resumes, repeat the erasures since the backup. Then run `./kabar reconcile --accept-restore`.
       3. If sending is paused and should not be, run `./kabar notifications resume --reason TEXT`. Run `./kabar backup`.
       4. Search the provider's log for each email of `./kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN --copies=false`. If it is there, run `./kabar dead-letters arrived ID...`, otherwise `./kabar dead-letters replay ID... --force --reason TEXT`. To decide once for all of the shop's copies, pass `--copies` instead of ids.
       5. Retry or dismiss the failed rows that `./kabar shop-outbox` lists, and run `./kabar doctor --strict`. On a new machine, set up TLS and the backup schedule again.

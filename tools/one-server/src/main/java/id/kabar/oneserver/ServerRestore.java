@@ -173,10 +173,7 @@ public final class ServerRestore {
     return !shopRestored && !Release.isNewer("0.5.0", backup.manifest().version());
   }
 
-  /**
-   * No pause in the backup has this operator, not even that of an earlier restore.
-   * notification-service recognizes its beginning.
-   */
+  /** No pause in the backup has this operator, not even that of an earlier restore. */
   private String pausedBy() {
     return "the restore of " + backedUpAt();
   }

@@ -15,9 +15,6 @@ import org.springframework.stereotype.Component;
 @Component
 class ProviderDiagnostic implements Diagnostic {
 
-  /** Starts the operator name under which {@code kabar restore} pauses sending. */
-  private static final String RESTORE = "the restore of ";
-
   private final EmailProviders providers;
   private final SendingState sending;
   private final EmailSettings settings;
@@ -88,18 +85,17 @@ class ProviderDiagnostic implements Diagnostic {
 
   private static Finding state(SendingStatus status) {
     String suspended = "Sending is suspended: " + status.describe();
-    String resume = "Run kabar notifications resume --reason TEXT.";
     return switch (status.reason()) {
       case null ->
           status.forced()
-              ? Finding.warning("Sending is forced by " + status.manualBy(), resume)
+              ? Finding.warning(
+                  "Sending is forced by " + status.manualBy(),
+                  "Run kabar notifications resume --reason TEXT.")
               : Finding.ok("Sending is active");
       case MANUAL ->
           Finding.warning(
               suspended,
-              String.valueOf(status.manualBy()).startsWith(RESTORE)
-                  ? "Run kabar restore FILE --continue with that backup; it ends the pause after the recovery."
-                  : resume);
+              "If a restore has paused it, run kabar restore FILE --continue with that backup. Otherwise run kabar notifications resume --reason TEXT.");
       case REFUSED ->
           Finding.error(
               suspended, "Fix the account or the setting; sending then resumes automatically.");

@@ -13,8 +13,6 @@ import id.kabar.operators.diagnostics.Severity;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ProviderDiagnosticTest {
 
@@ -43,12 +41,9 @@ class ProviderDiagnosticTest {
         .noneMatch(finding -> finding.message().contains("message"));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "dewi, notifications resume",
-    "the restore of 2026-12-02T00:00:00Z, restore FILE --continue"
-  })
-  void pauseOfARestoreIsEndedByThatRestore(String operator, String command) {
+  @Test
+  void pauseOfARestoreIsEndedByThatRestore() {
+    String operator = "the restore of 2026-12-02T00:00:00Z";
     var paused =
         new SendingStatus(
             SendingMode.SUSPENDED,
@@ -63,8 +58,12 @@ class ProviderDiagnosticTest {
             "a reason",
             Duration.ZERO);
 
-    assertThat(run(paused, provider("new", true, true, true)).getLast().fix())
-        .startsWith("Run kabar " + command);
+    Finding finding = run(paused, provider("new", true, true, true)).getLast();
+
+    assertThat(finding.message()).contains(operator);
+    assertThat(finding.fix())
+        .containsSubsequence(
+            "If a restore", "restore FILE --continue", "Otherwise", "notifications resume");
   }
 
   private static List<Finding> run(SelectedProvider... all) {

@@ -8,6 +8,7 @@ import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.shopoutbox.RowOutcomes;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
@@ -69,6 +70,7 @@ abstract class ChangeRowsContract {
   @Autowired private ShopOutboxDiagnostic doctor;
   @Autowired private ChangeRows changes;
   @Autowired private RowErasures erasures;
+  @Autowired private RowOutcomes outcomes;
   @Autowired private RecoveryState recovery;
   @Autowired private Diagnostic restoreDiagnostic;
 
@@ -581,6 +583,55 @@ abstract class ChangeRowsContract {
 
     assertThat(List.of(address("A"), address("reused"), address("own")))
         .containsExactly(ERASED, "budi", "typo");
+  }
+
+  @Test
+  void erasureCoversALostOrderThatWasReportedFirstUnderItsFormerAddress() {
+    backUp();
+    for (String order : List.of("A", "reused")) {
+      place(order, "typo", true);
+      correct(order, "ani");
+    }
+    erase("ani", false);
+    restore();
+    api.post("/payments", payment("A", "typo"));
+    api.post("/payments", payment("reused", "budi"));
+    api.post("/payments", payment("own", "typo"));
+
+    drain();
+
+    assertThat(List.of(address("A"), address("reused"), address("own")))
+        .containsExactly(ERASED, "budi", "typo");
+    assertThat(list().get("erasedEventIds").toString()).contains(event("A"));
+  }
+
+  @Test
+  void lostCorrectionsAreNarrowedToAnOrderEvenIfItsNumberIsEscaped() {
+    backUp();
+    for (String order : List.of("é", "B")) {
+      pay(order, "typo");
+      correct(order, "ani");
+    }
+    restore();
+    reader.poll(connection);
+
+    assertThat(recovery.lostChanges("kabar-correction", prefix + "é"))
+        .map(it -> it.get("orderNumber").asString())
+        .containsExactly(prefix + "é");
+    drain();
+  }
+
+  @Test
+  void restoredRowGetsItsBounceBack() {
+    pay("A", "ani");
+    var bounce = new RowOutcomes.EmailOutcome(event("A"), "failed");
+    outcomes.add(List.of(bounce));
+    await().until(() -> outcomes.page(0).outcomes().contains(bounce));
+    shop().execute("update kabar_outbox set outcome = 'sent " + event("A") + "'");
+
+    orders.execute("select declare_shop_restore()");
+
+    await().until(() -> outcomes.page(0).outcomes().contains(bounce));
   }
 
   @Test
