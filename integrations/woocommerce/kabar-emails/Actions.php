@@ -58,7 +58,7 @@ final class Actions
                 'hide' => $this->emails->hide($item),
                 'test' => $this->handover->sendTest($item),
                 'support' => $this->setSupportUrl($item),
-                default => $this->problems->dismiss($command),
+                default => $this->problems->dismiss($command, wp_parse_id_list($item)),
             };
         } catch (Exception $failure) {
             wp_die(esc_html($failure->getMessage()), '', ['response' => 400, 'back_link' => true]);

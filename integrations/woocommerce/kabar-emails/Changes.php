@@ -145,10 +145,10 @@ final class Changes
     }
 
     /** That of the first change that can cause "New order", whichever change writes that email. */
-    public function tokenOfNewOrder(int $orderId): string
+    public function tokenOfNewOrder(Change $writer): string
     {
-        $first = "order_id = %d and to_status in ('on-hold', 'processing', 'completed') order by id limit 1";
-        return $this->where($first, $orderId)[0]->token ?? '';
+        $causes = "order_id = %d and (id = %d or to_status in ('on-hold', 'processing', 'completed'))";
+        return $this->where("$causes order by id limit 1", $writer->orderId, $writer->id)[0]->token ?? '';
     }
 
     /** Each change has a copy of its token, so only requests that are still running need this table. */

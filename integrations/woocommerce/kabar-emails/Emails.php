@@ -110,10 +110,10 @@ final class Emails
         $this->db->execute('update {prefix}kabar_emails set unseen = false where email_key = %s', $key);
     }
 
-    public function hideAll(string $code): void
+    public function hideAll(string $code, string $condition = 'true'): void
     {
-        $condition = self::problem(self::PROBLEMS[$code]);
-        $this->db->execute("update {prefix}kabar_emails e set unseen = false where $condition");
+        $problem = self::problem(self::PROBLEMS[$code]);
+        $this->db->execute("update {prefix}kabar_emails e set unseen = false where $problem and $condition");
     }
 
     /** For every admin page. It leaves the many sent emails, which may still bounce, to WP-Cron. */

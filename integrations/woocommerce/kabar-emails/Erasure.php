@@ -49,7 +49,8 @@ final class Erasure
     private function erase(string $address): array|WP_Error
     {
         $command = "kabar erase --address '" . str_replace("'", "'\\''", $address) . "'";
-        $this->setCommand($this->site->hash(strtolower($address)), $command);
+        // A confirmed copy shows no notice, so it would keep the address forever.
+        $this->setCommand($this->site->hash(strtolower($address)), $this->site->isConfirmedCopy() ? null : $command);
         $removed = $this->db->attempt(fn (): int => $this->remove($address));
         if ($removed === null) {
             $error = __('Kabar Emails could not erase its data. See the log "kabar" in WooCommerce.', 'kabar-emails');

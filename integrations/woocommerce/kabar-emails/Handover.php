@@ -129,7 +129,7 @@ final class Handover
             !$change, $email->id === 'customer_note' => ["$key/" . Change::newToken(), null],
             // WooCommerce sends it once per order, but a crash or a concurrent request can miss its flag.
             $email->id === 'new_order' && !apply_filters('woocommerce_new_order_email_allows_resend', false) =>
-                ["$key/1", $this->db->attempt(fn (): string => $this->changes->tokenOfNewOrder($change->orderId))],
+                ["$key/1", $this->db->attempt(fn (): string => $this->changes->tokenOfNewOrder($change))],
             default => ["$key/{$change->nextOccurrenceOf($key)}", $change->token],
         };
     }

@@ -85,7 +85,10 @@ final class Message
         PHPMailer::$validator = fn (): bool => true; // Kabar repairs a sender, and reports a recipient that it rejects
         try {
             $this->addHeaders($mailer);
-            $mailer->preSend() || throw new UnexpectedValueException(esc_html($mailer->ErrorInfo));
+            // If it cannot read a file that it has accepted, preSend succeeds with an empty body.
+            if (!$mailer->preSend() || $mailer->isError()) {
+                throw new UnexpectedValueException(esc_html($mailer->ErrorInfo));
+            }
         } finally {
             PHPMailer::$validator = $validator;
         }

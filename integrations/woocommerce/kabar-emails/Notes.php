@@ -55,8 +55,13 @@ final class Notes
 
     public function correct(mixed $translation, mixed $text): mixed
     {
-        return !$this->wasSent && in_array($text, self::MANUAL, true)
-            ? __('An email to the customer was requested. The box "Kabar" shows its delivery.', 'kabar-emails')
-            : $translation;
+        return match (true) {
+            $this->wasSent => $translation,
+            in_array($text, self::MANUAL, true) =>
+                __('An email to the customer was requested. The box "Kabar" shows its delivery.', 'kabar-emails'),
+            $text === 'Test email sent to %s.' =>
+                __('A test email was requested. The page WooCommerce > Kabar shows its delivery.', 'kabar-emails'),
+            default => $translation,
+        };
     }
 }

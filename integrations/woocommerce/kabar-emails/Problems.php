@@ -50,12 +50,15 @@ final class Problems
         return $problems;
     }
 
-    public function dismiss(string $code): void
+    /** @param array<int> $orders those that the notice named; nobody has checked the others */
+    public function dismiss(string $code, array $orders): void
     {
-        $finish = "update {prefix}kabar_changes set state = 'done', pending = '[]' where ";
+        $named = 'order_id in (' . implode(', ', [-1, ...$orders]) . ')';
+        $finish = "update {prefix}kabar_changes set state = 'done', pending = '[]' where $named and ";
         match ($code) {
             'expired', 'refunds', 'paused' => $this->db->execute($finish . self::CHANGES[$code]),
-            'undelivered', 'unsent', 'wordpress' => $this->emails->hideAll($code),
+            'undelivered', 'unsent' => $this->emails->hideAll($code, $named),
+            'wordpress' => $this->emails->hideAll($code),
             'disabled' => update_option(self::ON_PURPOSE, array_values($this->disabled())),
             default => null,
         };
@@ -76,7 +79,7 @@ final class Problems
         }
         $problems = [];
         foreach (array_filter($orders) as $code => $ids) {
-            $problems[] = new Problem($code, orders: $ids);
+            $problems[] = new Problem($code, orders: $ids, item: implode(',', array_slice($ids, 0, self::MAX_ORDERS)));
         }
         $disabled = array_diff($this->disabled(), get_option(self::ON_PURPOSE, []));
         $titles = $disabled ? array_column(WC()->mailer()->get_emails(), 'title', 'id') + $disabled : [];

@@ -135,7 +135,8 @@ final class Recorder
     {
         if ($change = $this->refunds[(int) $refundId] ?? null) {
             unset($this->refunds[$change->refundId]);
-            $this->lockAndOpen($change);
+            $this->db->lock($change->orderId, self::LOCK_TIMEOUT);
+            $this->open[spl_object_id($change)] = $change;
             $this->changes->update($change, array_intersect_key($change->pending, [current_action() => true]));
         }
     }
@@ -156,23 +157,20 @@ final class Recorder
         if (!$change) {
             return $allowed;
         }
+        $this->db->lock($change->orderId, self::LOCK_TIMEOUT);
+        // An erasure or another job may have held the lock.
+        $change = $this->db->attempt(fn (): ?Change => $this->changes->ofJob($action, $arguments)) ?? $change;
         $allowed = $allowed && $change->state !== 'erased';
         if ($change->lateJobs) {
             $change->lateJobs = array_values(array_diff($change->lateJobs, [$action]));
         }
-        $this->lockAndOpen($change);
+        $this->open[spl_object_id($change)] = $change;
         $close = function () use ($change, $action, &$close): void {
             remove_action("{$action}_notification", $close, PHP_INT_MAX);
             $this->db->attempt(fn () => $this->close($change, array_diff_key($change->pending, [$action => true])));
         };
         $allowed ? add_action("{$action}_notification", $close, PHP_INT_MAX) : $close();
         return $allowed;
-    }
-
-    private function lockAndOpen(Change $change): void
-    {
-        $this->db->lock($change->orderId, self::LOCK_TIMEOUT);
-        $this->open[spl_object_id($change)] = $change;
     }
 
     private function afterActions(?Change $change): void

@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace KabarEmails\Test;
 
-use Automattic\WooCommerce\Internal\Admin\EmailPreview\EmailPreview;
 use WP_REST_Request;
 
 /** What wp-admin shows must be true. The cases write Kabar's columns themselves. */
@@ -55,6 +54,21 @@ final class AdminCases extends CaseSet
         $this->expect([1, 4], [substr_count($page, 'Sent by Kabar.'), substr_count($page, 'Hide from notices')]);
         $this->press('undelivered');
         $this->expect('', $this->notices());
+    }
+
+    protected function checkAButtonConfirmsOnlyTheOrdersOfItsNotice(): void
+    {
+        $pages = [];
+        foreach (['card', 'reopened'] as $story) {
+            $this->step('completed', $story);
+            $this->sql("update {prefix}rows set status = 'failed'");
+            $this->sql("update {prefix}kabar_changes set state = 'expired'");
+            $pages[] = $this->notices();
+        }
+        $this->press('undelivered', $pages[0]);
+        $this->press('expired', $pages[0]);
+        preg_match_all('/>#(\d+)</', $this->notices(), $named);
+        $this->expect(array_fill(0, 2, (string) $this->orderId('reopened')), $named[1]);
     }
 
     protected function checkAManualEmailIsNotCalledSent(): void
@@ -126,13 +140,38 @@ final class AdminCases extends CaseSet
         $this->expect([], $this->sql($recipients));
     }
 
-    protected function checkWooCommercesTestEmailHasNoReference(): void
+    protected function checkErasureStopsAJobThatWaitsForTheLock(): void
     {
-        $this->page(function (): void {
-            $preview = wc_get_container()->get(EmailPreview::class);
-            $preview->set_email_type('WC_Email_Customer_Completed_Order');
-            $preview->get_email()->send('staff@example.com', 'Test', $preview->render(), '', []);
+        $this->step('pay', constants: self::DEFERRED);
+        $this->runQueue(function (): void {
+            add_filter('query', $erase = function (string $sql) use (&$erase): string {
+                str_contains($sql, "get_lock('kabar-") && remove_filter('query', $erase) && self::erase();
+                return $sql;
+            });
         });
+        $this->request(Story::sweep(...));
+        $this->expect([], $this->rows());
+    }
+
+    protected function checkErasureLeavesNoAddressOnAConfirmedCopy(): void
+    {
+        $this->request(fn (): bool => add_option('wpstg_is_staging_site', 'true'));
+        $this->press('copy');
+        $this->request(self::erase(...));
+        $this->expect([], $this->sql("select option_name from {prefix}options where option_value like '%customer0@%'"));
+    }
+
+    protected function checkWooCommercesTestEmailHasNoReferenceAndIsNotCalledSent(): void
+    {
+        $this->expectText('was requested', $this->page(function (): void {
+            $request = new WP_REST_Request('POST', '/wc-admin-email/settings/email/send-preview');
+            $request->set_query_params([
+                'type' => 'WC_Email_Customer_Completed_Order',
+                'email' => 'staff@example.com',
+                'nonce' => wp_create_nonce('email-preview-nonce'),
+            ]);
+            echo rest_do_request($request)->get_data()['message'];
+        }));
         $row = json_decode($this->sql('select payload from {prefix}rows')[0], true);
         $this->expect([], array_intersect(['reference', 'customerEmail'], array_keys($row)));
     }
@@ -143,6 +182,11 @@ final class AdminCases extends CaseSet
         $this->expectTexts(['grant select', 'EMAIL_ALLOWED_SENDERS=shop@example.com', 'SMTP_ENVELOPE_ONLY'], $page);
         $this->press('support', $page, 'https://support.test/#1');
         $this->expectText("href=\"https://support.test/#{$this->orderId()}\"", $this->orderPage());
+    }
+
+    private static function erase(): void
+    {
+        apply_filters('wp_privacy_personal_data_erasers', [])['kabar-emails']['callback']('customer0@example.com', 1);
     }
 
     private function expectBlocking(string $name, callable $block, callable $allow): void

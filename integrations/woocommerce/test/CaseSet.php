@@ -48,9 +48,10 @@ abstract class CaseSet
     }
 
     /** Runs WooCommerce's jobs for deferred emails. */
-    protected function runQueue(): void
+    protected function runQueue(?callable $before = null): void
     {
-        $this->request(function (): void {
+        $this->request(function () use ($before): void {
+            $before && $before();
             $jobs = ['group' => 'woocommerce-emails', 'status' => 'pending', 'per_page' => -1];
             array_map(\ActionScheduler::runner()->process_action(...), as_get_scheduled_actions($jobs, 'ids'));
         }, self::DEFERRED);

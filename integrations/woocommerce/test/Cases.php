@@ -74,6 +74,21 @@ final class Cases extends CaseSet
         $this->expect(2, count($this->mailbox())); // the second note, whose image is unknown
     }
 
+    protected function checkAFileThatVanishesLeavesNoEmptyEmail(): void
+    {
+        $this->request(function (): void {
+            $file = wp_upload_bits('terms.txt', null, 'Terms')['file'];
+            add_filter('woocommerce_email_attachments', fn (): array => [$file], 200);
+            add_filter('wp_mail_from', function (string $from) use ($file): string {
+                is_file($file) && unlink($file); // after the mailer has accepted it
+                return $from;
+            });
+            Story::step('note', self::order('card'));
+        });
+        $this->expect([], $this->sql("select from_base64(json_value(payload, '$.message.mime')) from {prefix}rows"));
+        $this->expectText('Your parcel is on its way', implode(array_column($this->mailbox(), 'html')));
+    }
+
     protected function checkACopyHandsNothingOver(): void
     {
         $this->crashBeforeTheFirstRow('card', 'pay');

@@ -78,6 +78,22 @@ final class KeyCases extends CaseSet
         $this->expect([5, $keys], [count($keys), $this->keys()]);
     }
 
+    protected function checkNewOrderOfACustomStatusGetsNewKeysAfterARestore(): void
+    {
+        $payDeposit = function (): void {
+            register_post_status('wc-deposit');
+            add_filter('wc_order_statuses', fn (array $all): array => $all + ['wc-deposit' => 'Deposit']);
+            add_action('woocommerce_order_status_deposit', [WC()->mailer()->emails['WC_Email_New_Order'], 'trigger']);
+            Story::step('deposit', self::order('card'));
+        };
+        $this->site->copyTables('', 'backup');
+        $this->request($payDeposit);
+        $keys = $this->keys();
+        $this->site->copyTables('backup', '');
+        $this->request($payDeposit);
+        $this->expect([['new_order', 'new_order'], []], [$this->rows(), array_intersect($keys, $this->keys())]);
+    }
+
     protected function checkTheSweepConfirmsNoCancelledOrRefundedOrder(): void
     {
         foreach (['card' => 'cancelled', 'reopened' => 'refunded'] as $story => $status) {
