@@ -39,6 +39,17 @@ class MailTransportsIT {
   private static final String PHPUNIT =
       "require 'PHPUnit/Autoload.php'; exit((new PHPUnit\\TextUI\\Application())->run($argv));";
 
+  /** Rows without an order are applied concurrently, so a repeat could overtake its original. */
+  private static final String HOLD_BACK_REPEATS =
+      """
+      update kabar_outbox
+      set status = 'failed'
+      where id not in (select min(id) from kabar_outbox group by substring(payload from '"key": ?"([^"]*)'))
+      """;
+
+  private static final String RELEASE_REPEATS =
+      "update kabar_outbox set status = 'waiting' where status = 'failed' and error is null";
+
   private static MailerPackages packages;
 
   @TempDir Path folder;
@@ -92,10 +103,13 @@ class MailTransportsIT {
             .map(JsonMapper.shared()::readTree)
             .toList();
     int earlierEmails = kabar.provider().acceptedInAll();
+    database.owner().execute(HOLD_BACK_REPEATS);
 
     try (var _ = new ConnectedShop(kabar, database)) {
       kabar.stack().instance(ORDER_SERVICE).awaitReady();
       patiently("no row waits").until(() -> database.rows("waiting") == 0);
+      database.owner().execute(RELEASE_REPEATS);
+      patiently("no repeat waits").until(() -> database.rows("waiting") == 0);
       kabar.awaitConsumed();
     }
 
@@ -124,11 +138,13 @@ class MailTransportsIT {
     Path parsed = folder.resolve("rows.json");
     JsonMapper.shared().writeValue(parsed, firstOfEachKey);
     run(Map.of(), python(), PYTHON.resolve("read_mime.py").toString(), parsed.toString());
-    assertThat(JsonMapper.shared().readTree(parsed).values())
-        .hasSizeGreaterThan(40)
-        .allSatisfy(
-            row ->
-                assertThat(emailsOf(row, kabar)).anySatisfy(email -> assertAsWritten(email, row)));
+    JsonNode rows = JsonMapper.shared().readTree(parsed);
+    assertThat(rows.size()).isGreaterThan(40);
+    for (JsonNode row : rows) {
+      assertThat(emailsOf(row, kabar))
+          .as("emails for the row %.600s", row)
+          .anySatisfy(email -> assertAsWritten(email, row));
+    }
   }
 
   private static List<JsonNode> emailsOf(JsonNode row, Kabar kabar) {
