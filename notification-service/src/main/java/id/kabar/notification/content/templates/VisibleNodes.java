@@ -113,6 +113,7 @@ final class VisibleNodes implements NodeFilter {
     return size;
   }
 
+  @SuppressWarnings("ThreadPriorityCheck")
   private void visitFullPortion() {
     if (whole || document == null || portionSize < PORTION_SIZE) {
       return;
@@ -128,6 +129,8 @@ final class VisibleNodes implements NodeFilter {
     }
     kept.clear();
     document.traverse((node, _) -> discardFinishedChildren(node));
+    // A virtual thread keeps its core while it computes, and calls in flight would time out.
+    Thread.yield();
   }
 
   /** The parser adds only to a last element, or to one that it has moved out of a last table. */

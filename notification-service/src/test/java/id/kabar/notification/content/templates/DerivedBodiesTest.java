@@ -3,6 +3,10 @@ package id.kabar.notification.content.templates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.IntSummaryStatistics;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +16,37 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DerivedBodiesTest {
 
   private static final String SHOP = "https://s.example";
+
+  @Test
+  void longDocumentSharesItsCore() throws InterruptedException {
+    int otherCores = Runtime.getRuntime().availableProcessors() - 1;
+    var occupied = new CountDownLatch(otherCores);
+    Queue<String> finished = new ConcurrentLinkedQueue<>();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < otherCores; i++) {
+        threads.execute(
+            () -> {
+              occupied.countDown();
+              while (finished.isEmpty()) {
+                Thread.onSpinWait();
+              }
+            });
+      }
+      occupied.await();
+
+      threads.execute(
+          () -> {
+            Thread.startVirtualThread(() -> finished.add("call"));
+            try {
+              DerivedBodies.textOf("<p>tea".repeat(20_000), false);
+            } finally {
+              finished.add("document");
+            }
+          });
+    }
+
+    assertThat(finished.peek()).isEqualTo("call");
+  }
 
   @ParameterizedTest
   @CsvSource(
