@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.serviceclient.ServiceClient;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 
 /** Places and pays orders at a running order-service. */
@@ -44,11 +43,21 @@ record Shop(ServiceClient orders) {
         Map.of("key", key, "to", "customer@example.com", "reference", key, "message", message));
   }
 
-  /** Nearly 7 MiB of a file, of HTML or of text, depending on the key. */
+  /** Nearly 7 MiB, by the key: a file, a text, or as much HTML as the stub accepts with a file. */
   void sendLargestMime(int key) {
-    String type = List.of("application/pdf", "text/html", "text/plain").get(key % 3);
     String line = "<p>茶 tea <a href=https://toko.example/tea>1</a>\r\n"; // 51 bytes
-    String email = "Subject: Order\r\nContent-Type: " + type + "\r\n\r\n" + line.repeat(143_900);
+    String content =
+        switch (key % 3) {
+          case 0 -> "application/pdf\r\n\r\n" + line.repeat(143_900);
+          case 1 -> "text/plain\r\n\r\n" + line.repeat(143_900);
+          default ->
+              "multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Type: text/html\r\n\r\n"
+                  + line.repeat(80_000)
+                  + "--b\r\nContent-Type: application/pdf\r\n\r\n"
+                  + line.repeat(63_900)
+                  + "--b--\r\n";
+        };
+    String email = "Subject: Order\r\nContent-Type: " + content;
     orders.post(
         "/emails",
         Map.of(
