@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +37,18 @@ final class WaitingRows {
 
   private static final Logger log = LoggerFactory.getLogger(WaitingRows.class);
 
-  /** Larger payloads are loaded one at a time, which bounds the memory of a batch. */
+  /** A payload below this size comes with its row. A larger one is loaded when it is applied. */
+  private static final int WHOLE_PAYLOAD = 128 * 1024;
+
+  /**
+   * Bounds the memory of a batch: after so many bytes, only small payloads come with their rows.
+   */
+  private static final int BATCH_BYTES = 12 * 1024 * 1024;
+
   private static final int SMALL_PAYLOAD = 16 * 1024;
+
+  /** The driver holds a whole result, at twice its size. */
+  private static final int ROWS_PER_READ = 25;
 
   /** Each worker builds a tree, and so takes only rows up to this fraction of the body limit. */
   private static final int LARGE_SHARE = 4;
@@ -50,6 +60,8 @@ final class WaitingRows {
 
   /** The rows that name no order in their start, such as messages, but may do so after it. */
   private final Set<Long> unnamed = new HashSet<>();
+
+  private long loadedBytes;
 
   /**
    * @param oneByOne whether each row gets its own statements, so that a failure affects no other
@@ -65,11 +77,12 @@ final class WaitingRows {
   List<Row> read(List<Long> ids) {
     List<Long> known = oneByOne ? List.of() : ids.stream().filter(largeRows::hasId).toList();
     List<Long> others = ids.stream().filter(id -> !known.contains(id)).toList();
-    return Stream.concat(
-            read(others, SMALL_PAYLOAD).stream(),
-            ShopConnection.inSlices(known, this::queryLarge).stream())
-        .map(row -> row.withOrderNumber(orderNumberOf(row)))
-        .toList();
+    List<Row> rows = new ArrayList<>();
+    for (List<Long> slice : others.stream().gather(Gatherers.windowFixed(ROWS_PER_READ)).toList()) {
+      rows.addAll(read(slice, loadedBytes < BATCH_BYTES ? WHOLE_PAYLOAD : SMALL_PAYLOAD));
+    }
+    rows.addAll(ShopConnection.inSlices(known, this::queryLarge));
+    return rows.stream().map(row -> row.withOrderNumber(orderNumberOf(row))).toList();
   }
 
   /** The same for postponed rows, whose order numbers are stored. An order may have thousands. */
@@ -108,6 +121,7 @@ final class WaitingRows {
         (result, _) -> {
           long id = result.getLong("id");
           byte[] start = result.getBytes("payload");
+          loadedBytes += start == null ? 0 : start.length;
           boolean large = result.getLong("size") > reports.maxBytesWithoutFiles() / LARGE_SHARE;
           Row row =
               row(result, large, () -> start == null || start.length < bytes ? start : payload(id));

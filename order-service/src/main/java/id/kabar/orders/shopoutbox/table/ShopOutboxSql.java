@@ -81,10 +81,12 @@ public final class ShopOutboxSql {
              ASCII[left(type, 100)] as type
       """;
 
+  /** left() counts every character, so a payload that fits bypasses it. */
   public static final String READ =
       READ_WITHOUT_PAYLOAD
           + """
-          , octet_length(payload) as size, substring(UTF8[left(payload, :bytes)] from 1 for :bytes) as payload
+          , octet_length(payload) as size,
+            substring(UTF8[case when octet_length(payload) < :bytes then payload else left(payload, :bytes) end] from 1 for :bytes) as payload
           from kabar_outbox
           where id in (:ids)
           """;

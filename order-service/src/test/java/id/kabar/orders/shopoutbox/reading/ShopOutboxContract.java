@@ -783,7 +783,7 @@ public abstract class ShopOutboxContract {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {50_000, 500_000})
+  @ValueSource(ints = {150_000, 500_000})
   @Tag("slow")
   void claimFindsTheOrderAfterTheFiles(int bytes) {
     String files = "{" + GivenAttachments.field(bytes) + ", ";
@@ -1262,12 +1262,39 @@ public abstract class ShopOutboxContract {
   @Test
   void batchIsReadOnce() {
     insert("payment", "A", PAID);
+    insert("email", "alone", emailWithFile(50_000));
     ShopConnection counted = Mockito.spy(connection);
 
     reader.poll(counted);
 
-    assertThat(column("status")).containsExactly("done");
+    assertThat(column("status")).containsExactly("done", "done");
     Mockito.verify(counted).sql(ShopOutboxSql.READ);
+    Mockito.verify(counted, Mockito.never()).sql(ShopOutboxSql.READ_FROM_ORDER_NUMBER);
+  }
+
+  @Test
+  @Tag("slow")
+  void payloadsBeyondTheBudgetOfABatchAreLoadedWhenTheyAreNeeded() {
+    for (int i = 0; i < 2; i++) { // one statement would exceed MariaDB's packet size
+      insertMany(70, "email", "alone", emailWithFile(90_000));
+    }
+    ShopConnection counted = Mockito.spy(connection);
+    var rows = new WaitingRows(counted, realReports, new LargeRows(), false);
+
+    List<Integer> sizes =
+        connection.inTransaction(
+            now -> {
+              List<Row> batch = rows.read(connection.dueIds(now, Claim.BATCH_SIZE));
+              Mockito.clearInvocations(counted);
+              return batch.stream().map(row -> row.payload().get().length).toList();
+            });
+
+    assertThat(sizes).hasSize(140).allMatch(size -> size > 120_000);
+    Mockito.verify(counted, Mockito.times(15)).sql(ShopOutboxSql.READ);
+  }
+
+  private static String emailWithFile(int bytes) {
+    return "{" + GivenAttachments.field(bytes) + ", " + STANDALONE_EMAIL.substring(1);
   }
 
   @Test
