@@ -13,6 +13,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -75,7 +76,7 @@ class AttachmentController {
         index,
         () -> find(eventId, index),
         MediaType.APPLICATION_OCTET_STREAM_VALUE,
-        downloads,
+        _ -> downloads,
         response);
   }
 
@@ -95,7 +96,7 @@ class AttachmentController {
   @ApiResponse(responseCode = "410", description = "The message has expired or was erased")
   @GetMapping("/message")
   void getMessage(@PathVariable UUID eventId, HttpServletResponse response) throws IOException {
-    serveMessage(eventId, MessageForm.FIELDS, messages, response);
+    serveMessage(eventId, MessageForm.FIELDS, _ -> messages, response);
   }
 
   @Operation(
@@ -112,19 +113,22 @@ class AttachmentController {
   @ApiResponse(responseCode = "410", description = "The message has expired or was erased")
   @GetMapping("/mime")
   void getMimeMessage(@PathVariable UUID eventId, HttpServletResponse response) throws IOException {
-    boolean small = findMessage(eventId, MessageForm.MIME).size() <= SMALL_MESSAGE;
-    serveMessage(eventId, MessageForm.MIME, small ? messages : downloads, response);
+    serveMessage(
+        eventId, MessageForm.MIME, size -> size <= SMALL_MESSAGE ? messages : downloads, response);
   }
 
   private void serveMessage(
-      UUID eventId, MessageForm form, Permits permits, HttpServletResponse response)
+      UUID eventId,
+      MessageForm form,
+      IntFunction<Permits> permitsBySize,
+      HttpServletResponse response)
       throws IOException {
     serve(
         eventId,
         form.position,
         () -> findMessage(eventId, form),
         form.contentType,
-        permits,
+        permitsBySize,
         response);
   }
 
@@ -143,16 +147,16 @@ class AttachmentController {
       int position,
       Supplier<AttachmentView> file,
       String type,
-      Permits permits,
+      IntFunction<Permits> permitsBySize,
       HttpServletResponse response)
       throws IOException {
+    int size = file.get().size();
+    Permits permits = permitsBySize.apply(size);
     permits.acquire();
     try {
       // Complete before the response starts, so that a failure cannot look like part of the file.
       byte[] content =
-          attachments
-              .content(eventId, position, file.get().size())
-              .orElseThrow(() -> gone(file.get()));
+          attachments.content(eventId, position, size).orElseThrow(() -> gone(file.get()));
       response.setContentType(type);
       response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
       response.setContentLength(content.length);
@@ -164,7 +168,7 @@ class AttachmentController {
 
   /** Checks after the read, or an email that commits in between would pass. */
   private <T> T ifPermitted(UUID eventId, T read) {
-    if (attachments.areSecret(eventId)) {
+    if (!caller.mayReadSecrets() && attachments.areSecret(eventId)) {
       caller.requireSecrets();
     }
     return read;

@@ -68,10 +68,14 @@ public class Caller {
     return own == null || own.isSameMailbox(address);
   }
 
-  /** Rejects everyone but notification-service, unless the API is open. */
-  public void requireSecrets() {
+  /** Only notification-service may, unless the API is open. */
+  public boolean mayReadSecrets() {
     Authentication caller = SecurityContextHolder.getContext().getAuthentication();
-    if (caller != null && !Scope.SECRETS.isGrantedTo(caller)) {
+    return caller == null || Scope.SECRETS.isGrantedTo(caller);
+  }
+
+  public void requireSecrets() {
+    if (!mayReadSecrets()) {
       throw Problem.NOT_ALLOWED.exception(
           "The content and files of a secret email or a private message require the scope emails:secrets, which is only for notification-service.");
     }
