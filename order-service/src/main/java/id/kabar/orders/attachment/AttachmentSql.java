@@ -8,10 +8,13 @@ public final class AttachmentSql {
 
   public static final int MIME = 101;
 
+  /** Without the optimizing compiler, the JVM is many times slower at the digest. */
   static final String STORE =
       """
       insert into attachment (event_id, position, aggregate_id, name, content_type, size, sha256, content, content_id, bulk)
-      values (:eventId, :position, :aggregateId::uuid, :name, :contentType, :size, :sha256, :content, :contentId, :bulk)
+      select :eventId, :position, :aggregateId::uuid, :name, :contentType, length(content), encode(sha256(content), 'hex'),
+             content, :contentId, :bulk
+      from (select cast(:content as bytea) as content) as given
       """;
 
   static final String OF_EVENT =

@@ -81,8 +81,7 @@ public class Attachments {
         .param("name", file.name())
         .param("contentType", file.contentType())
         .param("bulk", bulk)
-        .param("size", size)
-        .param("sha256", file.sha256())
+
         // As a stream, because the driver copies an array.
         .param(
             "content",

@@ -2,6 +2,7 @@ package id.kabar.orders.attachment;
 
 import id.kabar.orders.api.InvalidValue;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,13 @@ public final class Base64Text {
   private static final Pattern LOCATION = Pattern.compile("(?i)[a-z][a-z0-9]{0,9}:[/\\\\]|\\.*/");
   private static final int[] VALUES = values();
 
+  /** The JDK's decoder copies its input. */
+  private static final int MAX_COPIED_LENGTH = 1024 * 1024;
+
   private final String text;
   private final int start;
   private final @Nullable String mediaType;
+  private final byte @Nullable [] decoded;
   private final int symbols;
 
   private Base64Text(String text, String advice) {
@@ -28,7 +33,17 @@ public final class Base64Text {
     this.text = text;
     this.start = isUri ? uri.end() : 0;
     this.mediaType = isUri && uri.group(1).contains("/") ? uri.group(1) : null;
-    this.symbols = countSymbols(advice);
+    this.decoded = decodeIfPlain(text);
+    this.symbols = decoded == null ? countSymbols(advice) : Math.ceilDiv(decoded.length * 4, 3);
+  }
+
+  /** The usual form needs only the JDK's strict decoder, which is several times as fast. */
+  private static byte @Nullable [] decodeIfPlain(String text) {
+    try {
+      return text.length() > MAX_COPIED_LENGTH ? null : Base64.getDecoder().decode(text);
+    } catch (IllegalArgumentException otherForm) {
+      return null;
+    }
   }
 
   /**
@@ -64,6 +79,9 @@ public final class Base64Text {
   }
 
   public byte[] decode() {
+    if (decoded != null) {
+      return decoded;
+    }
     byte[] bytes = new byte[size()];
     int bits = 0;
     int available = 0;

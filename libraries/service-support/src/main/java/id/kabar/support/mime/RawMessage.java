@@ -34,6 +34,7 @@ public final class RawMessage {
 
   private static final Pattern NAME = Pattern.compile("([!-9;-~]+)[ \\t]*:");
   private static final Pattern SIGNED_HEADERS = Pattern.compile("(?:^|;)h=([^;]*)");
+  private static final Pattern NOT_IN_A_LINE = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]+");
   private static final String CRLF = "\r\n";
 
   /** Jakarta Mail searches the rest of a header for the end of each unclosed bracket. */
@@ -119,7 +120,9 @@ public final class RawMessage {
     boolean open = bytes.length > 0 && !isLineEnd(bytes[bytes.length - 1]);
     int missing = open ? 2 : 0;
     for (int i = 0; i < bytes.length; i++) {
-      missing += isLineEnd(bytes[i]) && !isPartOfCrlf(bytes, i) ? 1 : 0;
+      if (bytes[i] <= '\r' && isLineEnd(bytes[i]) && !isPartOfCrlf(bytes, i)) {
+        missing++;
+      }
     }
     if (missing == 0) {
       return bytes;
@@ -179,7 +182,7 @@ public final class RawMessage {
     } catch (UnsupportedEncodingException unknownCharset) {
       text = String.valueOf(value);
     }
-    return text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]+", " ").strip();
+    return NOT_IN_A_LINE.matcher(text).replaceAll(" ").strip();
   }
 
   /**
