@@ -3,6 +3,7 @@ package id.kabar.notification.sending;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
+import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -85,22 +87,39 @@ class Dispatcher {
   }
 
   /**
-   * Returns whether the result was queued. Without idempotency keys it is written before the permit
-   * is released, so a crash leaves at most one unknown outcome per permit.
+   * Returns whether the result was queued. Without idempotency keys it is written before the
+   * permit's next email is handed over, so a crash leaves at most one unknown outcome per permit.
    */
   private boolean sendWithPermit(ClaimedEmail email, Route route) {
+    // Without idempotency keys there are few permits, so a download should not occupy one.
+    EmailSender.Draft draft =
+        route.isFull() && !route.provider().supportsIdempotencyKeys()
+            ? sender.draft(email).orElse(null)
+            : null;
     route.acquirePermit();
+    boolean holdsPermit = true;
     try {
-      Result result =
-          isRunning() ? sender.send(email, route) : Retry.notTried(email, Duration.ZERO);
-      if (!route.provider().supportsIdempotencyKeys()) {
-        return !writer.writeNow(result);
+      Result result = attempt(email, route, draft);
+      if (route.provider().supportsIdempotencyKeys()) {
+        writer.queue(result);
+        return true;
       }
-      writer.queue(result);
-      return true;
+      holdsPermit = !(result instanceof Sent);
+      return !(holdsPermit
+          ? writer.writeNow(result)
+          : route.releasePermitAndWrite(() -> writer.writeNow(result)));
     } finally {
-      route.releasePermit();
+      if (holdsPermit) {
+        route.releasePermit();
+      }
     }
+  }
+
+  private Result attempt(ClaimedEmail email, Route route, EmailSender.@Nullable Draft draft) {
+    if (!isRunning()) {
+      return Retry.notTried(email, Duration.ZERO);
+    }
+    return draft == null ? sender.send(email, route) : sender.send(email, route, draft);
   }
 
   /** Writes the results that have accumulated, if they are due. */

@@ -8,6 +8,7 @@ import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.content.mime.NotConvertible;
 import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
@@ -62,12 +63,18 @@ class EmailSender {
   /** Keeps an email whose provider is suspended from being claimed in a tight loop. */
   private static final Duration NOT_CALLED_RETRY = Duration.ofSeconds(1);
 
+  /** An older draft is composed again, so that it does not miss a correction or an erasure. */
+  private static final Duration MAX_DRAFT_AGE = Duration.ofMillis(500);
+
   /**
    * A result with its metric tag.
    *
    * @param called whether the provider's state was updated from a call
    */
   private record Outcome(String tag, Result result, boolean called) {}
+
+  /** A message that was composed while it waited for its permit. */
+  record Draft(Outgoing content, RenderWarnings warnings, long startedAt) {}
 
   private final EmailComposer composer;
   private final Downloads downloads;
@@ -99,15 +106,46 @@ class EmailSender {
     this.unaddressed = meters.counter("notification.unaddressed");
   }
 
+  /** Returns nothing unless the email is a small message that can be composed now. */
+  Optional<Draft> draft(ClaimedEmail email) {
+    if (email.lane().isLarge()
+        || !(StoredEvent.of(email.envelope().data()).content() instanceof Content.Message)) {
+      return Optional.empty();
+    }
+    long startedAt = System.nanoTime();
+    var warnings = new RenderWarnings();
+    try {
+      return warnings
+          .during(() -> composer.compose(email.envelope(), email.form()))
+          .map(content -> new Draft(content, warnings, startedAt));
+    } catch (RuntimeException e) {
+      log.debug(
+          "Event {} has no draft; its attempt composes it again: {}",
+          email.eventId(),
+          e.getClass().getName());
+      return Optional.empty();
+    }
+  }
+
   Result send(ClaimedEmail email, Route route) {
+    return send(email, route, null, new RenderWarnings());
+  }
+
+  Result send(ClaimedEmail email, Route route, Draft draft) {
+    return System.nanoTime() - draft.startedAt() > MAX_DRAFT_AGE.toNanos()
+        ? send(email, route)
+        : send(email, route, draft.content(), draft.warnings());
+  }
+
+  private Result send(
+      ClaimedEmail email, Route route, @Nullable Outgoing drafted, RenderWarnings warnings) {
     var trace = new ReceiverContext<Map<String, String>>(Map::get);
     trace.setCarrier(email.trace());
     Observation observation =
         Observation.createNotStarted("notification.email", () -> trace, observations);
     return observation.observe(
         () -> {
-          var warnings = new RenderWarnings();
-          Outcome outcome = warnings.during(() -> attempt(email, route));
+          Outcome outcome = warnings.during(() -> attempt(email, route, drafted));
           observation.lowCardinalityKeyValue("outcome", outcome.tag());
           if (email.probe() && !(outcome.called() && route.state().equals(sending))) {
             sending.onProbeSkipped();
@@ -126,14 +164,15 @@ class EmailSender {
         });
   }
 
-  private Outcome attempt(ClaimedEmail email, Route route) {
+  private Outcome attempt(ClaimedEmail email, Route route, @Nullable Outgoing drafted) {
     Optional<Result> withheld = repeats.withhold(email, route.provider());
     if (withheld.isPresent()) {
       return new Outcome("unknown", withheld.get(), false);
     }
     Outgoing content;
     try {
-      content = composer.compose(email.envelope(), email.form()).orElse(null);
+      content =
+          drafted != null ? drafted : composer.compose(email.envelope(), email.form()).orElse(null);
       if (content instanceof RawEmail raw && !route.provider().supportsRawEmails()) {
         content = MimeConverter.convert(raw);
       }

@@ -187,6 +187,7 @@ class ProviderCalls {
     @Override
     public void begin() {
       if (!handedOver && routes.markedAtClaim() == null) {
+        route.awaitEarlierResult();
         mayBeSent.mark(claimed, route.provider().identity());
       }
       handedOver = true;

@@ -14,6 +14,7 @@ import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +54,7 @@ class DispatcherTest {
   }
 
   @Test
-  void resultWithoutAnIdempotencyKeyIsWrittenBeforeItsPermitIsReleased() {
+  void failureWithoutAnIdempotencyKeyIsWrittenBeforeItsPermitIsReleased() {
     Route route = mock(Route.class, RETURNS_DEEP_STUBS);
     when(calls.isEnabled()).thenReturn(true);
     when(routes.choose(any())).thenReturn(route);
@@ -66,6 +67,26 @@ class DispatcherTest {
     order.verify(route).acquirePermit();
     order.verify(writer).writeNow(any());
     order.verify(route).releasePermit();
+  }
+
+  @Test
+  void messageThatMustWaitIsComposedBeforeItTakesAPermit() {
+    Route route = mock(Route.class, RETURNS_DEEP_STUBS);
+    EmailSender sender = mock();
+    ClaimedEmail email = mock();
+    EmailSender.Draft draft = mock();
+    when(calls.isEnabled()).thenReturn(true);
+    when(routes.choose(any())).thenReturn(route);
+    when(route.isFull()).thenReturn(true);
+    when(sender.draft(email)).thenReturn(Optional.of(draft));
+
+    new Dispatcher(sender, calls, routes, writer, mock()).dispatch(List.of(email));
+
+    verify(route, timeout(60_000)).releasePermit();
+    InOrder order = inOrder(route, sender);
+    order.verify(sender).draft(email);
+    order.verify(route).acquirePermit();
+    order.verify(sender).send(email, route, draft);
   }
 
   private void given(boolean running, int results, int claimLimit) {

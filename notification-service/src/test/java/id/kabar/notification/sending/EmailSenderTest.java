@@ -1,11 +1,13 @@
 package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.reset;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -33,6 +35,7 @@ import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.GivenMime;
+import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.failure.GivenPolicies;
@@ -50,6 +53,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,6 +118,63 @@ class EmailSenderTest {
     assertThat(((Retry) send(accepting)).attempt()).isNull();
     assertThat(((Retry) send(accepting)).attempt()).isNull();
     assertThat(((Sent) send(accepting)).messageId()).isEqualTo("id-1");
+  }
+
+  @Test
+  void nextDialogueStartsAtOnceButIsHandedOverOnlyAfterTheEarlierResult() {
+    EmailProvider server = mock();
+    when(server.concurrencyLimit()).thenReturn(1);
+    List<Thread> dialogues = new CopyOnWriteArrayList<>();
+    when(server.send(any(), any(), any()))
+        .thenAnswer(
+            call -> {
+              dialogues.add(Thread.currentThread());
+              call.<Handover>getArgument(2).begin();
+              return "id";
+            });
+    Routes routes = routes("smtp", server);
+    var committed = new CompletableFuture<Boolean>();
+    ResultWriter writer = mock();
+    when(writer.writeNow(any())).thenAnswer(_ -> committed.join());
+    var dispatcher = new Dispatcher(sender(routes), providerCalls, routes, writer, mock());
+
+    dispatcher.dispatch(List.of(GivenEmails.message(), GivenEmails.message()));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> dialogues.size() == 2 && dialogues.getLast().getState() == Thread.State.WAITING);
+    verify(claims).markMayBeSent(any(), any());
+
+    committed.complete(true);
+    await().atMost(Duration.ofMinutes(1)).until(dispatcher::isIdle);
+    verify(claims, times(2)).markMayBeSent(any(), any());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-3600, 1", "1, 0"})
+  void onlyARecentDraftIsSentWithoutANewCheckForAnErasure(int ageInSeconds, int sent) {
+    Routes routes = routes("ses", accepting);
+    EmailSender sender = sender(routes);
+    ClaimedEmail email = GivenEmails.message();
+    EmailSender.Draft draft = sender.draft(email).orElseThrow();
+    long startedAt = draft.startedAt() - Duration.ofSeconds(ageInSeconds).toNanos();
+    when(composer.compose(any(), any())).thenReturn(Optional.empty());
+
+    sender.send(
+        email,
+        routes.primary(),
+        new EmailSender.Draft(draft.content(), draft.warnings(), startedAt));
+
+    assertThat(calls).hasValue(sent);
+  }
+
+  @Test
+  void templateAndUnavailableMessageHaveNoDraft() {
+    EmailSender sender = sender(routes("ses", accepting));
+    assertThat(sender.draft(GivenEmails.claimed(0, null))).isEmpty();
+
+    when(composer.compose(any(), any())).thenThrow(new IllegalStateException("unavailable"));
+    assertThat(sender.draft(GivenEmails.message())).isEmpty();
   }
 
   @Test
@@ -421,20 +483,23 @@ class EmailSenderTest {
 
   private Result send(EmailProvider provider, ClaimedEmail email) {
     Routes routes = routes("ses", provider);
+    return sender(routes).send(email, routes.primary());
+  }
+
+  private EmailSender sender(Routes routes) {
     var retry = RetryConfig.custom().waitDuration(Duration.ofMillis(1));
     ProviderCalls.emailRetry().customize(retry);
     providerCalls =
         new ProviderCalls(routes, mayBeSent, mock(), RetryRegistry.of(retry.build()), providers);
     providerCalls.setEnabled(true);
     return new EmailSender(
-            composer,
-            downloads,
-            providerCalls,
-            GivenPolicies.repeats(),
-            GivenPolicies.retries(),
-            given.sending(),
-            ObservationRegistry.NOOP,
-            new SimpleMeterRegistry())
-        .send(email, routes.primary());
+        composer,
+        downloads,
+        providerCalls,
+        GivenPolicies.repeats(),
+        GivenPolicies.retries(),
+        given.sending(),
+        ObservationRegistry.NOOP,
+        new SimpleMeterRegistry());
   }
 }

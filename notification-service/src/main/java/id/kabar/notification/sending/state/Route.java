@@ -1,8 +1,12 @@
 package id.kabar.notification.sending.state;
 
 import id.kabar.notification.provider.SelectedProvider;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /** A provider with its state, and the permits that bound its concurrent calls. */
 public final class Route {
@@ -13,6 +17,9 @@ public final class Route {
   private final ReentrantLock lock = new ReentrantLock(true);
   private final Condition permitFree = lock.newCondition();
   private int inFlight;
+
+  /** The results that are being written without their permits, and that no email awaits yet. */
+  private final Queue<CompletableFuture<?>> unwritten = new ConcurrentLinkedQueue<>();
 
   Route(SelectedProvider provider, ProviderState state, int maxInFlight) {
     this.provider = provider;
@@ -52,6 +59,16 @@ public final class Route {
     }
   }
 
+  /** Whether {@link #acquirePermit} would wait. */
+  public boolean isFull() {
+    lock.lock();
+    try {
+      return inFlight >= limit();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   public void acquirePermit() {
     lock.lock();
     try {
@@ -64,6 +81,30 @@ public final class Route {
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  /**
+   * Releases the permit of a sent email, so that the next dialogue overlaps with the writing of its
+   * result. That dialogue must {@link #awaitEarlierResult} before it hands its own email over.
+   */
+  public <T> T releasePermitAndWrite(Supplier<T> write) {
+    var written = new CompletableFuture<Boolean>();
+    unwritten.add(written);
+    releasePermit();
+    try {
+      return write.get();
+    } finally {
+      unwritten.remove(written);
+      written.complete(true);
+    }
+  }
+
+  /** Keeps the emails that may be sent, but have no stored result, within the number of permits. */
+  public void awaitEarlierResult() {
+    CompletableFuture<?> earlier = unwritten.poll();
+    if (earlier != null) {
+      earlier.join();
     }
   }
 
