@@ -1,0 +1,75 @@
+"""An SMTP server on loopback that records when each recipient's email arrives."""
+
+import socketserver
+import threading
+import time
+
+END_OF_DATA = b"\r\n.\r\n"
+TIMEOUT_SECONDS = 300
+
+
+class MailServer(socketserver.ThreadingTCPServer):
+    daemon_threads = True
+    request_queue_size = 64
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), Session)
+        self.port: int = self.socket.getsockname()[1]
+        self.delay_seconds = 0.0
+        self._changed = threading.Condition()
+        self._recipients: list[str] = []
+        self._last_arrival = 0.0
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def accept(self, recipient: str) -> None:
+        time.sleep(self.delay_seconds)
+        with self._changed:
+            self._recipients.append(recipient)
+            self._last_arrival = time.monotonic()
+            self._changed.notify()
+
+    def await_one_each(self, expected: list[str]) -> float:
+        """Returns the time of the last arrival. A missing or duplicate email invalidates the run."""
+        with self._changed:
+            self._changed.wait_for(lambda: len(self._recipients) >= len(expected), TIMEOUT_SECONDS)
+            arrived, self._recipients = self._recipients, []
+            if sorted(arrived) != sorted(expected):
+                raise SystemExit(f"Expected one email for each of {len(expected)} recipients, but got {len(arrived)}.")
+            return self._last_arrival
+
+
+class Session(socketserver.StreamRequestHandler):
+    server: MailServer
+    disable_nagle_algorithm = True
+
+    def handle(self) -> None:
+        self.reply("220 localhost")
+        recipient = ""
+        for line in self.rfile:
+            match line[:4].upper():
+                case b"EHLO":
+                    self.reply("250-localhost\r\n250 8BITMIME")
+                case b"RCPT":
+                    recipient = line.decode().partition("<")[2].partition(">")[0]
+                    self.reply("250 OK")
+                case b"DATA":
+                    self.reply("354 Continue")
+                    self.skip_message()
+                    self.server.accept(recipient)
+                    self.reply("250 OK")
+                case b"QUIT":
+                    self.reply("221 Bye")
+                    return
+                case _:
+                    self.reply("250 OK")
+
+    def skip_message(self) -> None:
+        tail = b""
+        while tail != END_OF_DATA:
+            chunk = self.rfile.read1(65536)
+            if not chunk:
+                raise ConnectionError("The client closed the connection within a message.")
+            tail = (tail + chunk)[-len(END_OF_DATA) :]
+
+    def reply(self, text: str) -> None:
+        self.wfile.write(text.encode() + b"\r\n")
