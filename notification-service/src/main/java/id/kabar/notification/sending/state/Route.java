@@ -1,9 +1,10 @@
 package id.kabar.notification.sending.state;
 
+import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.provider.SelectedProvider;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -19,7 +20,7 @@ public final class Route {
   private int inFlight;
 
   /** The results that are being written without their permits, and that no email awaits yet. */
-  private final Queue<CompletableFuture<?>> unwritten = new ConcurrentLinkedQueue<>();
+  private final Queue<CountDownLatch> unwritten = new ConcurrentLinkedQueue<>();
 
   Route(SelectedProvider provider, ProviderState state, int maxInFlight) {
     this.provider = provider;
@@ -89,22 +90,32 @@ public final class Route {
    * result. That dialogue must {@link #awaitEarlierResult} before it hands its own email over.
    */
   public <T> T releasePermitAndWrite(Supplier<T> write) {
-    var written = new CompletableFuture<Boolean>();
+    var written = new CountDownLatch(1);
     unwritten.add(written);
     releasePermit();
     try {
       return write.get();
     } finally {
       unwritten.remove(written);
-      written.complete(true);
+      written.countDown();
     }
   }
 
   /** Keeps the emails that may be sent, but have no stored result, within the number of permits. */
   public void awaitEarlierResult() {
-    CompletableFuture<?> earlier = unwritten.poll();
-    if (earlier != null) {
-      earlier.join();
+    CountDownLatch earlier = unwritten.poll();
+    while (earlier != null && earlier.getCount() == 0) {
+      earlier = unwritten.poll();
+    }
+    if (earlier == null) {
+      return;
+    }
+    try {
+      earlier.await();
+    } catch (InterruptedException e) {
+      unwritten.add(earlier); // for the next email with this permit
+      Thread.currentThread().interrupt();
+      throw new HandoverDenied("the call timed out while waiting for the database", e);
     }
   }
 
