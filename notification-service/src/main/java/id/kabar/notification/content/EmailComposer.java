@@ -89,6 +89,22 @@ public class EmailComposer {
     return byType;
   }
 
+  /**
+   * Whether an email may be composed ahead of its attempt. That requires an original message
+   * without an order, because only an erasure can change it. Check again before sending it.
+   */
+  public boolean mayComposeAhead(Envelope envelope) {
+    var event = StoredEvent.of(envelope.data());
+    if (!(event.content() instanceof Content.Message)
+        || !envelope.orderId().equals(event.uuid("emailId"))
+        || event.text(EmailKinds.COPY_OF) != null
+        || event.text(EmailKinds.RESEND_OF) != null) {
+      return false;
+    }
+    corrected.requireCurrent();
+    return !corrected.isErased(envelope.orderId(), envelope.eventId());
+  }
+
   /** As {@link #compose(Envelope, RequestForm)}, for a preview. */
   public Optional<Email> compose(Envelope envelope) {
     return compose(envelope, RequestForm.FIRST).map(MimeConverter::forStaff);

@@ -8,7 +8,6 @@ import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.content.mime.NotConvertible;
 import id.kabar.notification.content.templates.RenderWarnings;
-import id.kabar.notification.event.Content;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
@@ -63,8 +62,8 @@ class EmailSender {
   /** Keeps an email whose provider is suspended from being claimed in a tight loop. */
   private static final Duration NOT_CALLED_RETRY = Duration.ofSeconds(1);
 
-  /** An older draft is composed again, so that it does not miss a correction or an erasure. */
-  private static final Duration MAX_DRAFT_AGE = Duration.ofMillis(500);
+  /** An older draft is composed again, because its content may have expired. */
+  private static final Duration MAX_DRAFT_AGE = Duration.ofSeconds(2);
 
   /**
    * A result with its metric tag.
@@ -108,13 +107,13 @@ class EmailSender {
 
   /** Returns nothing unless the email is a small message that can be composed now. */
   Optional<Draft> draft(ClaimedEmail email) {
-    if (email.lane().isLarge()
-        || !(StoredEvent.of(email.envelope().data()).content() instanceof Content.Message)) {
-      return Optional.empty();
-    }
+
     long startedAt = System.nanoTime();
     var warnings = new RenderWarnings();
     try {
+      if (email.lane().isLarge() || !composer.mayComposeAhead(email.envelope())) {
+        return Optional.empty();
+      }
       return warnings
           .during(() -> composer.compose(email.envelope(), email.form()))
           .map(content -> new Draft(content, warnings, startedAt));
@@ -172,7 +171,9 @@ class EmailSender {
     Outgoing content;
     try {
       content =
-          drafted != null ? drafted : composer.compose(email.envelope(), email.form()).orElse(null);
+          drafted != null && composer.mayComposeAhead(email.envelope())
+              ? drafted
+              : composer.compose(email.envelope(), email.form()).orElse(null);
       if (content instanceof RawEmail raw && !route.provider().supportsRawEmails()) {
         content = MimeConverter.convert(raw);
       }

@@ -151,8 +151,9 @@ class EmailSenderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"-3600, 1", "1, 0"})
-  void onlyARecentDraftIsSentWithoutANewCheckForAnErasure(int ageInSeconds, int sent) {
+  @CsvSource({"-3600, false, 1", "-3600, true, 0", "3, false, 0"})
+  void draftIsComposedAgainIfItIsOldOrWasErased(int ageInSeconds, boolean erased, int sent) {
+    when(composer.mayComposeAhead(any())).thenReturn(true, !erased);
     Routes routes = routes("ses", accepting);
     EmailSender sender = sender(routes);
     ClaimedEmail email = GivenEmails.message();
@@ -173,6 +174,7 @@ class EmailSenderTest {
     EmailSender sender = sender(routes("ses", accepting));
     assertThat(sender.draft(GivenEmails.claimed(0, null))).isEmpty();
 
+    when(composer.mayComposeAhead(any())).thenReturn(true);
     when(composer.compose(any(), any())).thenThrow(new IllegalStateException("unavailable"));
     assertThat(sender.draft(GivenEmails.message())).isEmpty();
   }

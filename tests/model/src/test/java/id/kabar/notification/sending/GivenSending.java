@@ -6,9 +6,13 @@ import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.Result;
+import id.kabar.notification.sending.EmailSender.Draft;
+import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingState;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 
@@ -18,6 +22,9 @@ public final class GivenSending {
   private static final int LIMIT = 100;
 
   private final BeanFactory service;
+
+  /** Composed at the claim, so that any steps can come between a draft and its call. */
+  private final Map<ClaimedEmail, Draft> drafts = new HashMap<>();
 
   public GivenSending(BeanFactory service) {
     this.service = service;
@@ -29,10 +36,17 @@ public final class GivenSending {
 
   public List<ClaimedEmail> claim() {
     service.getBean(SendingState.class).refresh();
-    return Stream.of(Lane.values())
-        .map(lane -> service.getBean(Claimer.class).request(lane, LIMIT))
-        .flatMap(request -> service.getBean(Claims.class).claim(request).stream())
-        .toList();
+    List<ClaimedEmail> claimed =
+        Stream.of(Lane.values())
+            .map(lane -> service.getBean(Claimer.class).request(lane, LIMIT))
+            .flatMap(request -> service.getBean(Claims.class).claim(request).stream())
+            .toList();
+    for (ClaimedEmail email : claimed) {
+      if (!service.getBean(Routes.class).primary().provider().supportsIdempotencyKeys()) {
+        service.getBean(EmailSender.class).draft(email).ifPresent(it -> drafts.put(email, it));
+      }
+    }
+    return claimed;
   }
 
   public void send(ClaimedEmail email) {
@@ -41,10 +55,14 @@ public final class GivenSending {
     Result result;
     calls.setEnabled(true); // only for this step, because the loop must stay stopped
     try {
+      EmailSender sender = service.getBean(EmailSender.class);
+      Route route = service.getBean(Routes.class).choose(email);
+      Draft draft = drafts.remove(email);
       result =
-          service
-              .getBean(EmailSender.class)
-              .send(email, service.getBean(Routes.class).choose(email));
+          draft == null
+              ? sender.send(email, route)
+              : sender.send(
+                  email, route, new Draft(draft.content(), draft.warnings(), System.nanoTime()));
     } finally {
       calls.setEnabled(false);
     }
