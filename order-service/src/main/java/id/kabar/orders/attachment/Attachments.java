@@ -81,7 +81,6 @@ public class Attachments {
         .param("name", file.name())
         .param("contentType", file.contentType())
         .param("bulk", bulk)
-
         // As a stream, because the driver copies an array.
         .param(
             "content",

@@ -77,6 +77,7 @@ final class WaitingRows {
   List<Row> read(List<Long> ids) {
     List<Long> known = oneByOne ? List.of() : ids.stream().filter(largeRows::hasId).toList();
     List<Long> others = ids.stream().filter(id -> !known.contains(id)).toList();
+    loadedBytes = 0;
     List<Row> rows = new ArrayList<>();
     for (List<Long> slice : others.stream().gather(Gatherers.windowFixed(ROWS_PER_READ)).toList()) {
       rows.addAll(read(slice, loadedBytes < BATCH_BYTES ? WHOLE_PAYLOAD : SMALL_PAYLOAD));
@@ -121,10 +122,10 @@ final class WaitingRows {
         (result, _) -> {
           long id = result.getLong("id");
           byte[] start = result.getBytes("payload");
-          loadedBytes += start == null ? 0 : start.length;
+          boolean whole = start == null || start.length < bytes;
+          loadedBytes += start != null && whole ? start.length : 0;
           boolean large = result.getLong("size") > reports.maxBytesWithoutFiles() / LARGE_SHARE;
-          Row row =
-              row(result, large, () -> start == null || start.length < bytes ? start : payload(id));
+          Row row = row(result, large, whole ? () -> start : () -> payload(id));
           if (bytes > 0 && start != null && start.length == bytes) {
             String orderNumber = orderNumberIn(start, id);
             if (orderNumber == null) {

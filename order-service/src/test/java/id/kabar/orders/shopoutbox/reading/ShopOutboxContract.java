@@ -743,7 +743,7 @@ public abstract class ShopOutboxContract {
     insert("payment", "B", PAID);
     insert("payment", "\\u4e2d", PAID.replace("}", ", \"customerName\": \"René\"}"));
     insert("payment", "huge", PAID + " ".repeat(3_000_000));
-    insert("payment", "large", " ".repeat(100_000) + PAID);
+    insert("payment", "large", " ".repeat(150_000) + PAID);
     interceptor = id -> id == 4 ? new Outcome.Rejected("中\0") : null;
 
     assertThat(drain())
@@ -1262,7 +1262,7 @@ public abstract class ShopOutboxContract {
   @Test
   void batchIsReadOnce() {
     insert("payment", "A", PAID);
-    insert("email", "alone", emailWithFile(50_000));
+    insert("email", "alone", STANDALONE_EMAIL + " ".repeat(50_000));
     ShopConnection counted = Mockito.spy(connection);
 
     reader.poll(counted);
@@ -1276,7 +1276,7 @@ public abstract class ShopOutboxContract {
   @Tag("slow")
   void payloadsBeyondTheBudgetOfABatchAreLoadedWhenTheyAreNeeded() {
     for (int i = 0; i < 2; i++) { // one statement would exceed MariaDB's packet size
-      insertMany(70, "email", "alone", emailWithFile(90_000));
+      insertMany(70, "email", "alone", STANDALONE_EMAIL + " ".repeat(120_000));
     }
     ShopConnection counted = Mockito.spy(connection);
     var rows = new WaitingRows(counted, realReports, new LargeRows(), false);
@@ -1291,10 +1291,6 @@ public abstract class ShopOutboxContract {
 
     assertThat(sizes).hasSize(140).allMatch(size -> size > 120_000);
     Mockito.verify(counted, Mockito.times(15)).sql(ShopOutboxSql.READ);
-  }
-
-  private static String emailWithFile(int bytes) {
-    return "{" + GivenAttachments.field(bytes) + ", " + STANDALONE_EMAIL.substring(1);
   }
 
   @Test
