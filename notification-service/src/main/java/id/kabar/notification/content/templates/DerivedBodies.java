@@ -16,7 +16,6 @@ public final class DerivedBodies {
 
   /** The visible text and the links; empty if there are none. */
   public static String textOf(String html, boolean former) {
-
     var text = new PlainText(former);
     VisibleNodes.visit(html, text, /* whole= */ former);
     return text.result();

@@ -115,6 +115,7 @@ final class VisibleNodes implements NodeFilter {
 
   @SuppressWarnings("ThreadPriorityCheck")
   private void visitFullPortion() {
+    // A whole tree must be finished first, so that there is at most one per core.
     if (whole || document == null || portionSize < PORTION_SIZE) {
       return;
     }
