@@ -92,7 +92,14 @@ final class AddressErasure {
     if (number != null && addressed && setsAddress && ownerOf(row).isEmpty()) {
       unrecorded.add(number);
     }
-    if (mention != null || (row.isDone() && unrecorded.contains(number))) {
+    // Until its order arrives, only the To header shows whose message it is.
+    Optional<EmailAddress> writtenTo =
+        number == null || row.isDone() || request.formerOnly()
+            ? Optional.empty()
+            : payload.writtenTo().filter(request::isFor);
+    if (writtenTo.isPresent() && ownerOf(row).isEmpty()) {
+      candidates.add(new Candidate(row, writtenTo.get(), true));
+    } else if (mention != null || (row.isDone() && unrecorded.contains(number))) {
       candidates.add(new Candidate(row, mention, addressed));
     }
   }

@@ -76,6 +76,11 @@ final class PayloadAddresses {
         mime.flatMap(it -> it.customerOfCopyTo(recipient().orElse(null))).stream());
   }
 
+  /** The first address in the To header of its MIME message. */
+  Optional<EmailAddress> writtenTo() {
+    return MimeReader.headersIn(payload.start()).flatMap(it -> it.customerOfCopyTo(null));
+  }
+
   /** Whether it is well-formed, and leaves the recipient to its order. */
   boolean omitsRecipient() {
     return hasValue("orderNumber") && !hasValue(recipientField);
