@@ -103,6 +103,7 @@ enum Dialect {
   String expand(String statement) {
     return statement
         .replace("NOW", now)
+        .replace("STORES_UTF8", this == POSTGRESQL ? "(getdatabaseencoding() = 'UTF8')" : "false")
         .replaceAll("EPOCH_MS\\[(.*?)]", epochMillis)
         .replaceAll("ASCII\\[(.*?)]", ascii)
         .replaceAll("UTF8\\[(.*?)]", utf8);

@@ -146,7 +146,7 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
     RowCallbackHandler add =
         row -> {
           long id = row.getLong("id");
-          byte[] start = row.getBytes("payload");
+          byte[] start = Payload.startIn(row);
           if (start != null) {
             rows.put(
                 stored(row, start),

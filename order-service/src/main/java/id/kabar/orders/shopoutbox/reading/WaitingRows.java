@@ -121,7 +121,7 @@ final class WaitingRows {
         statement(ids, bytes),
         (result, _) -> {
           long id = result.getLong("id");
-          byte[] start = result.getBytes("payload");
+          byte[] start = Payload.startIn(result);
           boolean whole = start == null || start.length < bytes;
           loadedBytes += start != null && whole ? start.length : 0;
           boolean large = result.getLong("size") > reports.maxBytesWithoutFiles() / LARGE_SHARE;
@@ -177,7 +177,7 @@ final class WaitingRows {
   /** One byte more than the limit is enough to reject it. The workers share the connection. */
   private synchronized byte @Nullable [] payload(long id) {
     return statement(List.of(id), reports.maxPayloadBytes() + 1)
-        .query((result, _) -> Optional.ofNullable(result.getBytes("payload")))
+        .query((result, _) -> Optional.ofNullable(Payload.startIn(result)))
         .optional()
         .flatMap(payload -> payload)
         .orElse(null);

@@ -3,8 +3,11 @@ package id.kabar.orders.shopoutbox.table;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Enumeration;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The payload of a row, of which only the start is in memory if it exceeds the limit of a report.
@@ -18,6 +21,12 @@ public record Payload(byte[] start, long size, int partBytes, IntFunction<byte[]
 
   /** The database reads a payload from its beginning for each part, so the cost is quadratic. */
   public static final long MAX_SEARCHED_BYTES = 64 * 1024 * 1024;
+
+  /** The bytes that {@link ShopOutboxSql#READ} has returned; null if the row has no payload. */
+  public static byte @Nullable [] startIn(ResultSet row) throws SQLException {
+    byte[] whole = row.getBytes("whole");
+    return whole != null ? whole : row.getBytes("payload");
+  }
 
   public boolean isInMemory() {
     return start.length < partBytes;

@@ -3,9 +3,9 @@ package id.kabar.orders.shopoutbox.table;
 import id.kabar.orders.recovery.RowOutcomeSql;
 
 /**
- * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code EPOCH_MS[time]},
- * and two macros that return bytes: {@code UTF8[text]}, and {@code ASCII[text]}, which never fails
- * but may garble other characters.
+ * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code STORES_UTF8},
+ * {@code EPOCH_MS[time]}, and two macros that return bytes: {@code UTF8[text]}, and {@code
+ * ASCII[text]}, which never fails but may garble other characters.
  *
  * <p>Rows are locked and written by primary key only. InnoDB would otherwise keep locks on entries
  * of the secondary index whose rows it skipped, and replicas would deadlock.
@@ -81,12 +81,16 @@ public final class ShopOutboxSql {
              ASCII[left(type, 100)] as type
       """;
 
-  /** left() counts every character, so a payload that fits bypasses it. */
+  /**
+   * {@link Payload#startIn} reads its two forms. PostgreSQL sends text as it is, but bytes in hex.
+   */
   public static final String READ =
       READ_WITHOUT_PAYLOAD
           + """
           , octet_length(payload) as size,
-            substring(UTF8[case when octet_length(payload) < :bytes then payload else left(payload, :bytes) end] from 1 for :bytes) as payload
+            case when STORES_UTF8 and octet_length(payload) < :bytes then payload end as whole,
+            case when not STORES_UTF8 or octet_length(payload) >= :bytes
+                 then substring(UTF8[left(payload, :bytes)] from 1 for :bytes) end as payload
           from kabar_outbox
           where id in (:ids)
           """;
