@@ -33,7 +33,9 @@ final class EmailText
         return trim(match ($delivery) {
             'waiting' => $delay . __('Waiting for Kabar.', 'kabar-emails'),
             'accepted' => $delay . __('Kabar has it, but has not reported it as sent.', 'kabar-emails'),
-            'sent' => __('Sent by Kabar.', 'kabar-emails'),
+            'sent' => $email->reason === 'failed'
+                ? __('Sent after a failure, possibly to another address. See the support page.', 'kabar-emails')
+                : __('Sent by Kabar.', 'kabar-emails'),
             'rejected' => __('Not sent: Kabar rejected it.', 'kabar-emails') . " $email->error$stale",
             'failed' => __('Not delivered: it bounced, or the provider dropped it.', 'kabar-emails') . " $stale",
             'attention' => self::reason($reason) . " $stale",

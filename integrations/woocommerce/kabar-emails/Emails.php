@@ -160,9 +160,10 @@ final class Emails
             in_array($now, ['', 'sent', 'discarded', 'erased'], true) => 'false',
             default => 'true',
         };
+        $reason = $before === 'failed' || str_starts_with($before, 'attention') ? "'failed'" : 'reason';
         $keys = implode(', ', array_fill(0, count($emails), '%s'));
         $this->db->execute(
-            "update {prefix}kabar_emails set delivery = %s, has_row = %d, unseen = $unseen
+            "update {prefix}kabar_emails set delivery = %s, has_row = %d, unseen = $unseen, reason = $reason
                 where delivery = %s and email_key in ($keys)",
             $now,
             $found,

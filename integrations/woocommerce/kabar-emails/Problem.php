@@ -89,6 +89,7 @@ final class Problem
                 __('Some emails were not delivered, or may not have been.', 'kabar-emails'),
                 $why,
                 __("Resend them on Kabar's support page, or from the order if Kabar rejected them.", 'kabar-emails'),
+                __('If an address is wrong, also correct it in the order.', 'kabar-emails'),
             ],
             'sweep' => [
                 __('Some emails were interrupted, and are still unsent.', 'kabar-emails'),

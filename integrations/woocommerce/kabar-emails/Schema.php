@@ -41,7 +41,7 @@ final class Schema
             title      text not null,
             state      varchar(9) not null, -- kabar; or, without it, sending, sent or failed
             outbox_id  bigint,
-            reason     text, -- why Kabar did not get it
+            reason     text, -- why Kabar did not get it, or that it failed there at first
             unseen     boolean not null default false, -- whether a notice may show it
             created_at bigint not null,
             index (order_id), index (unseen)) engine = InnoDB default character set utf8mb4");

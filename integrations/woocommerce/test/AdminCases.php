@@ -34,6 +34,7 @@ final class AdminCases extends CaseSet
         $this->expectText('customer0@example.com', $this->statusPage());
         $this->sql("update {prefix}rows set outcome = concat('sent ', uuid())");
         $this->expect('', $this->notices());
+        $this->expectText('possibly to another address', $this->orderPage());
 
         $this->sql("update {prefix}rows set outcome = concat('failed ', uuid())");
         $this->request(Story::sweep(...));
