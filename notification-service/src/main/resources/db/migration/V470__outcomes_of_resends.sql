@@ -104,7 +104,7 @@ begin
 
     if mark_sent_by_evidence(latest, '', 'epoch') then
         update processed_event
-        set warnings = 'This is the earliest possible time. After a restore, only the shop''s outbox shows that the email or a resend of it was sent.'
+        set warnings = 'This is the earliest possible time. After a restore, only the shop''s outbox shows that the email or a resend of it was sent. A resend may have gone to another address.'
         where event_id = latest;
     end if;
     if in_row = 'failed' then
