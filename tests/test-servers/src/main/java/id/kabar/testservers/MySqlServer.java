@@ -104,6 +104,7 @@ public final class MySqlServer extends ServerProcess {
                 ExternalProgram.require("mariadb").toString(),
                 "--no-defaults",
                 "--protocol=socket",
+                "--skip-ssl", // loading the trusted certificates would take most of a call's time
                 socket(),
                 "--user=root",
                 "--default-character-set=utf8mb4",

@@ -101,6 +101,7 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
 
   @Test
   void pgBouncersRejectionAndAMissingPasswordAreRejectedLogins() {
+    useScram();
     Database pooled = closing(PgBouncer.start(kabar, "transaction")).database();
 
     assertThat(List.of(pooled.as("nobody"), new Database(kabar.jdbcUrl(), ROLE, "")))
@@ -189,6 +190,7 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
 
   @Test
   void documentedUrlsEncryptAndFailuresNameTls(@TempDir Path folder) throws Exception {
+    useScram();
     var certificate = ServerCertificate.in(folder);
     String verified = "sslmode=verify-full&sslrootcert=" + certificate.file();
     assertTlsFails(at("localhost", "ssl-mode=REQUIRED"));
@@ -214,6 +216,13 @@ class PostgresShopOutboxIT extends ShopOutboxContract {
     closing(certificate.trustByDefault());
     assertThat(queryAs(at("localhost", "sslmode=verify-full"), version)).contains("TLS");
     assertTlsFails(at("127.0.0.1", "sslmode=verify-full"));
+  }
+
+  /** For one test: an installed server uses MD5, whose logins are faster. */
+  private void useScram() {
+    String setPassword = "alter role %1$s password '%1$s'".formatted(ROLE);
+    admin.execute("set password_encryption = 'scram-sha-256'; " + setPassword);
+    closing(() -> admin.execute(setPassword));
   }
 
   /** Into the data folder, which may be in a container. */

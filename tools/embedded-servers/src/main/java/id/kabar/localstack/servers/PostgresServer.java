@@ -131,15 +131,16 @@ public class PostgresServer extends ServerProcess {
     Path password = Files.writeString(data.resolveSibling("initial-password"), SUPERUSER);
     List<String> command = new ArrayList<>(program("initdb"));
     command.addAll(List.of("-D", data.toString(), "-U", SUPERUSER, "-E", "UTF8"));
-    command.addAll(List.of("-A", "scram-sha-256", "--pwfile", password.toString()));
+    command.addAll(List.of("--pwfile", password.toString()));
     command.addAll(
         INSTALLATION.isEmpty()
             ? List.of("--locale=C", "--locale-provider=builtin", "--builtin-locale=C.UTF-8")
             : List.of("--locale=C.UTF-8")); // the builtin provider needs PostgreSQL 17
-    if (INSTALLATION.isEmpty()) { // the setting needs PostgreSQL 16
-      // The passwords are no secrets, and hashing one takes most of the time of a new connection.
-      command.add("--set=scram_iterations=1");
-    }
+    // The passwords are no secrets, and hashing one takes most of the time of a new connection.
+    command.addAll(
+        INSTALLATION.isEmpty()
+            ? List.of("--auth=scram-sha-256", "--set=scram_iterations=1")
+            : List.of("--auth=md5")); // scram_iterations needs PostgreSQL 16
     Programs.Result initdb = Programs.run(command);
     if (initdb.code() != 0) {
       throw new ServerFailed(
