@@ -11,13 +11,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
-import id.kabar.testservers.TestPostgres;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,11 +42,7 @@ class CorrectedOrdersIT {
   @BeforeAll
   static void start() {
     ORDER_SERVICE.start();
-    Database database = TestPostgres.shared().freshDatabase("corrected", "notification_service");
-    Flyway.configure()
-        .dataSource(database.jdbcUrl(), database.user(), database.password())
-        .load()
-        .migrate();
+    Database database = GivenStore.migratedDatabase();
     connection =
         new SingleConnectionDataSource(
             database.jdbcUrl(), database.user(), database.password(), true);

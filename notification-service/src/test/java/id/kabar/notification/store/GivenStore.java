@@ -38,6 +38,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.flywaydb.core.Flyway;
@@ -53,6 +54,8 @@ public final class GivenStore implements AutoCloseable {
 
   /** No claim expires unless a test makes it expire. */
   public static final Duration LIFETIME = Duration.ofHours(1);
+
+  private static final Map<TestPostgres, Database> TEMPLATES = new ConcurrentHashMap<>();
 
   public final SingleConnectionDataSource connection;
   public final JdbcClient jdbc;
@@ -123,6 +126,18 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public static Database migratedDatabase(TestPostgres server) {
+    Database copy = server.copyOf(TEMPLATES.computeIfAbsent(server, GivenStore::migrate));
+    // As if it had been migrated just now.
+    copy.execute(
+        """
+        update reconciliation set covered_from = default, feed_cursor = default;
+        update corrected_order_state set created_at = default;
+        update provider set manual_since = default
+        """);
+    return copy;
+  }
+
+  private static Database migrate(TestPostgres server) {
     Database database = server.freshDatabase("store", "notification_service");
     Flyway.configure()
         .dataSource(database.jdbcUrl(), database.user(), database.password())

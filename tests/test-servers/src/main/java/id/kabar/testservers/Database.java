@@ -47,15 +47,17 @@ public record Database(String jdbcUrl, String user, String password)
   public List<String> columnsWith(String text) {
     String questions =
         """
-        select string_agg(
-            format('select %L where exists (select from %I where strpos(lower(%s), %L) > 0)',
-                   table_name || '.' || column_name, table_name,
-                   case data_type when 'bytea' then format('encode(%I, ''escape'')', column_name)
-                                  else format('%I::text', column_name) end,
-                   '{text}'),
-            ' union all ')
-        from information_schema.columns
-        where table_schema = 'public'
+        select string_agg(format('select distinct unnest(array_remove(array[%s], null)) from %I', matches, table_name), ' union all ')
+        from (
+          select table_name, string_agg(
+            format('case when strpos(lower(%s), %L) > 0 then %L end',
+              case data_type when 'bytea' then format('encode(%I, ''escape'') collate "C"', column_name)
+                             else format('%I::text', column_name) end,
+              '{text}', table_name || '.' || column_name),
+            ', ') as matches
+          from information_schema.columns
+          where table_schema = 'public'
+          group by table_name) tables
         """;
     return texts(texts(questions.replace("{text}", text.replace("'", "''"))).getFirst());
   }

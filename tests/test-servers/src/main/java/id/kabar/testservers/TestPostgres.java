@@ -77,6 +77,16 @@ public abstract sealed class TestPostgres permits EmbeddedPostgres, ContainerPos
     return new Database(jdbcUrl(database), owner, owner);
   }
 
+  /** A new database with the content of one that has no open connection. */
+  public Database copyOf(Database original) {
+    String template = original.jdbcUrl().replaceFirst(".*/(\\w+).*", "$1");
+    String copy = template + "_" + databases.incrementAndGet();
+    admin()
+        .execute(
+            "create database %s template %s owner %s".formatted(copy, template, original.user()));
+    return new Database(jdbcUrl(copy), original.user(), original.password());
+  }
+
   abstract String jdbcUrl(String database);
 
   /** The superuser on the database {@code postgres}. */

@@ -32,6 +32,32 @@ class SharedPostgresIT {
   }
 
   @Test
+  void copyHasTheDataOfItsOriginalButNotLaterChanges() {
+    Database original = postgres.freshDatabase("orders", "order_service");
+    original.execute("create table mine as select 1 as id");
+
+    Database copy = postgres.copyOf(original);
+    original.execute("delete from mine");
+
+    assertThat(copy.texts("select id from mine")).containsExactly("1");
+  }
+
+  @Test
+  void textIsFoundInColumnsOfAnyType() {
+    Database orders = postgres.freshDatabase("orders", "order_service");
+    orders.execute(
+        """
+        create table one (name text, other text, file bytea);
+        create table two (document jsonb);
+        insert into one values ('Ani', 'Budi', null), ('ani', null, 'to ANI');
+        insert into two values ('{"to": "Ani"}')
+        """);
+
+    assertThat(orders.columnsWith("ani"))
+        .containsExactlyInAnyOrder("one.name", "one.file", "two.document");
+  }
+
+  @Test
   void aWrongPasswordIsRefused() {
     Database orders = postgres.freshDatabase("orders", "order_service");
 

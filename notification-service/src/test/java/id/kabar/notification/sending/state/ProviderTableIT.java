@@ -7,15 +7,13 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.settings.GivenSettings;
+import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
-import id.kabar.testservers.TestPostgres;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,20 +27,11 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 @Tag("sql")
 class ProviderTableIT {
 
-  private static final Database DATABASE =
-      TestPostgres.shared().freshDatabase("gate", "notification_service");
+  private static final Database DATABASE = GivenStore.migratedDatabase();
 
   @AutoClose private Connection connection;
   private JdbcClient jdbc;
   private ProviderTable table;
-
-  @BeforeAll
-  static void migrate() {
-    Flyway.configure()
-        .dataSource(DATABASE.jdbcUrl(), DATABASE.user(), DATABASE.password())
-        .load()
-        .migrate();
-  }
 
   /** Each test is one transaction, so {@code now()} stands still and nothing remains. */
   @BeforeEach
