@@ -76,7 +76,7 @@ class DatabaseOutageIT {
       while (held.size() < pool.getMaximumPoolSize()) {
         held.add(pool.getConnection());
       }
-      pool.setConnectionTimeout(250);
+      Outage.shortenTimeout(pool);
 
       assertThat(
               List.of(

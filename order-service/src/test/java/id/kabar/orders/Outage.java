@@ -1,5 +1,8 @@
 package id.kabar.orders;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.testservers.TestPostgres;
 
@@ -17,8 +20,18 @@ final class Outage implements AutoCloseable {
   Outage(HikariDataSource pool) {
     this.pool = pool;
     this.usual = pool.getConnectionTimeout();
-    pool.getHikariConfigMXBean().setConnectionTimeout(SHORTEST);
+    shortenTimeout(pool);
     TestPostgres.shared().stop();
+  }
+
+  /** Returns when the pool's housekeeping has applied the new timeout. */
+  static void shortenTimeout(HikariDataSource pool) {
+    pool.getHikariConfigMXBean().setConnectionTimeout(SHORTEST);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(pool.getHikariPoolMXBean())
+                    .hasFieldOrPropertyWithValue("connectionTimeout", SHORTEST));
   }
 
   @Override

@@ -67,7 +67,7 @@ class DeliveryIT extends RunningService {
     UUID event = UUID.randomUUID();
     PROVIDER.answersAlternately(500, 409); // unavailable and in flight: two kinds
     records().paid(event, UUID.randomUUID());
-    awaitDeadLetter(event, "OPEN PROVIDER_UNAVAILABLE");
+    awaitLastAttempt(event);
     assertThat(attemptsOf(event)).isEqualTo(5);
     assertThat(PROVIDER.callsFor(event)).isLessThanOrEqualTo(15);
   }

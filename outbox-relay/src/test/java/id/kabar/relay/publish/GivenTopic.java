@@ -61,7 +61,9 @@ public final class GivenTopic {
 
   /** Everything in the topic at this moment; the order within a key is the order in Kafka. */
   public List<Message> messages() {
-    Map<String, Object> config = Map.of("bootstrap.servers", servers(), "max.poll.records", 5000);
+    // Closing a consumer waits for its last fetch, by default for half a second.
+    Map<String, Object> config =
+        Map.of("bootstrap.servers", servers(), "max.poll.records", 5000, "fetch.max.wait.ms", 10);
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
       List<TopicPartition> partitions =
