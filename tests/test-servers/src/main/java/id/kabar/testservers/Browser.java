@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,8 @@ public final class Browser
 
   @SuppressWarnings("NullAway.Init") // set by launch
   private ChromeDriver driver;
+
+  private List<String> currentLogin = List.of();
 
   /** Starts a browser that the caller closes. */
   public static Browser start() {
@@ -123,11 +126,17 @@ public final class Browser
         : List.of();
   }
 
-  /** Signs in through the form that stands in for this page, and waits for the page. */
+  /** Opens a page as this user, and signs in through the form unless the previous call did. */
   public void open(String url, String user, String password) {
-    visitSignedOut(url);
-    signIn(user, password);
+    List<String> login = List.of(URI.create(url).getAuthority(), user, password);
+    if (login.equals(currentLogin)) {
+      visit(url);
+    } else {
+      visitSignedOut(url);
+      signIn(user, password);
+    }
     find("body[data-role]");
+    currentLogin = login;
   }
 
   /** Opens a page in the current session. */
@@ -143,6 +152,7 @@ public final class Browser
   }
 
   public void visitSignedOut(String url) {
+    currentLogin = List.of();
     driver.get("about:blank");
     driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
     driver.get(url);
@@ -198,25 +208,33 @@ public final class Browser
     return is("[...document.querySelectorAll('" + css + "')].some(it => it.checkVisibility())");
   }
 
-  /** Runs axe-core in both color schemes, and saves what it checked in target/screenshots. */
+  /** Runs axe-core in both color schemes, and saves a page that fails in target/screenshots. */
   public void assertAccessible(String name) throws IOException {
-    driver.executeScript(
-        Files.readString(ExternalProgram.nodeModules().resolve("axe-core/axe.min.js")));
-    Path screenshots = Files.createDirectories(Path.of("target", "screenshots"));
-    for (String scheme : List.of("dark", "light")) {
-      driver.executeCdpCommand(
-          "Emulation.setEmulatedMedia",
-          Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
-      Files.write(
-          screenshots.resolve(name + "-" + scheme + ".png"),
-          driver.getScreenshotAs(OutputType.BYTES));
-      Object violations =
-          driver.executeScript(
-              """
-      return axe.run({ iframes: false, preload: false, resultTypes: ['violations'] }).then(result => result.violations.flatMap(
-          rule => rule.nodes.map(node => `${rule.id} at ${node.target}: ${node.failureSummary}`)))
-      """);
-      assertThat(violations).as("%s, %s", name, scheme).isEqualTo(List.of());
+    if (!is("'axe' in window")) {
+      run(Files.readString(ExternalProgram.nodeModules().resolve("axe-core/axe.min.js")));
+    }
+    // The schemes differ only in their colors.
+    runAxe(name, "dark", Map.of("runOnly", List.of("color-contrast", "link-in-text-block")));
+    runAxe(name, "light", Map.of());
+  }
+
+  private void runAxe(String name, String scheme, Map<String, ?> options) throws IOException {
+    driver.executeCdpCommand(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    Object violations =
+        driver.executeScript(
+            """
+            return axe.run({ iframes: false, preload: false, resultTypes: ['violations'], ...arguments[0] }).then(result => result.violations.flatMap(
+                rule => rule.nodes.map(node => `${rule.id} at ${node.target}: ${node.failureSummary}`)))
+            """,
+            options);
+    if (!(violations instanceof List<?> found && found.isEmpty())) {
+      Path screenshot =
+          Files.createDirectories(Path.of("target", "screenshots"))
+              .resolve(name + "-" + scheme + ".png");
+      Files.write(screenshot, driver.getScreenshotAs(OutputType.BYTES));
+      throw new AssertionError("The page in " + screenshot + " is not accessible: " + violations);
     }
   }
 
