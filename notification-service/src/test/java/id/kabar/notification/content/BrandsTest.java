@@ -30,6 +30,16 @@ class BrandsTest {
   private static final String TEE = "{'brand': 'tee'}";
   private static final String SETTINGS = "brands/tee/brand.properties";
   private static final String FROM = "from=Teehaus <post@tee.example>\n";
+  private static final String[] DEFAULT_BRAND = {
+    "from", "Toko <no-reply@toko.example>",
+    "shop.name", "Toko",
+    "reply-to", "reply@toko.example",
+    "shop.support-email", "help@toko.example",
+    "shop.logo-url", "https://toko.example/logo.png",
+    "shop.legal-footer", "PT Toko\\nBandung",
+    "time-zone", "Asia/Jakarta",
+    "kinds.receipt.copy-to", "books@example.com"
+  };
 
   @TempDir Path folder;
 
@@ -46,7 +56,7 @@ class BrandsTest {
         time-zone=Europe/Berlin
         legal-footer=Müller & Co\\nHRB 1
         """);
-    GivenContent content = load();
+    GivenContent content = loadAllKinds();
 
     assertThat(content.kinds.names())
         .map(kind -> content.email(kind, TEE))
@@ -100,7 +110,7 @@ class BrandsTest {
     write("brands/tee/en/receipt/subject.txt", "Tee subject");
     write("brands/tee/receipt/attachments/tee.pdf", "xyz");
     write("brands/tee/shipment/attachments/.keep", "");
-    GivenContent content = load();
+    GivenContent content = loadAllKinds();
 
     assertThat(content.email("receipt", TEE).subject()).isEqualTo("Tee subject");
     assertThat(content.email("receipt", TEE).text()).contains("Shared", "Tee total", "Tee footer");
@@ -200,7 +210,7 @@ class BrandsTest {
     write(SETTINGS, FROM + "language=en-GB");
     write("brands/kopi/brand.properties", "from=kopi@kopi.example");
     GivenContent unset = load();
-    GivenContent british = GivenContent.in(folder, "language", "en-GB");
+    GivenContent british = GivenContent.withReceiptIn(folder, "language", "en-GB");
 
     assertThat(unset.email("receipt", order.formatted("null")).text()).contains(" $10.00");
     assertThat(unset.email("receipt", order.formatted("'kopi'")).text()).contains(" $10.00");
@@ -236,7 +246,7 @@ class BrandsTest {
     write("brands/tee/en/receipt/subject.txt", "{{#broken");
     write("brands/tee/labels.properties", "");
     write("brands/kopi.properties", FROM);
-    GivenContent content = load();
+    GivenContent content = loadAllKinds();
 
     assertThatThrownBy(() -> content.email("receipt", TEE))
         .hasMessageContainingAll("Waiting", "tee/en/receipt/subject.txt");
@@ -277,24 +287,11 @@ class BrandsTest {
   }
 
   private GivenContent load() {
-    return GivenContent.in(
-        folder,
-        "from",
-        "Toko <no-reply@toko.example>",
-        "shop.name",
-        "Toko",
-        "reply-to",
-        "reply@toko.example",
-        "shop.support-email",
-        "help@toko.example",
-        "shop.logo-url",
-        "https://toko.example/logo.png",
-        "shop.legal-footer",
-        "PT Toko\\nBandung",
-        "time-zone",
-        "Asia/Jakarta",
-        "kinds.receipt.copy-to",
-        "books@example.com");
+    return GivenContent.withReceiptIn(folder, DEFAULT_BRAND);
+  }
+
+  private GivenContent loadAllKinds() {
+    return GivenContent.in(folder, DEFAULT_BRAND);
   }
 
   private void write(String file, String text) throws IOException {

@@ -48,7 +48,7 @@ class FolderKindTest {
 
     Email email =
         email(
-            load("shop.name", "Toko", "shop.support-email", "help@toko.example"),
+            loadWithReceipt("shop.name", "Toko", "shop.support-email", "help@toko.example"),
             "low-stock",
             data("'name': '" + name + "', 'link': 'https://toko.example/?a=1&b=2'"));
 
@@ -195,7 +195,7 @@ class FolderKindTest {
 
     Email email =
         email(
-            load("time-zone", "Asia/Jakarta"),
+            loadWithReceipt("time-zone", "Asia/Jakarta"),
             "due",
             ORDER + ", 'customerLocale': 'de', " + fields);
 
@@ -440,7 +440,7 @@ class FolderKindTest {
   @Test
   void secretIsFetchedForItsOwnEmailAndHasNoCopy() throws IOException {
     FileSystemUtils.copyRecursively(Path.of("../examples/templates"), folder);
-    GivenContent content = load("kinds.password-reset.copy-to", "a@example.com");
+    GivenContent content = loadWithReceipt("kinds.password-reset.copy-to", "a@example.com");
     Envelope secret = request(content, "password-reset", "'secret': true, 'dataExpired': true");
     String link = "https://shop.example/reset/c0de";
     var fields = JsonMapper.shared().createObjectNode().put("customerEmail", "ani@example.com");
@@ -463,7 +463,7 @@ class FolderKindTest {
   @Test
   void withheldDataThatHasExpiredSinceIsNotSent() throws IOException {
     FileSystemUtils.copyRecursively(Path.of("../examples/templates"), folder);
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
     Envelope complete = request(content, "low-stock", data(""));
     var event = EventJson.parse(complete.data()).put("customerEmail", OrderService.WITHHELD);
     var withheld =
@@ -484,7 +484,7 @@ class FolderKindTest {
   @Test
   void warnsIfOnlyTheExampleIsSecret() throws IOException {
     FileSystemUtils.copyRecursively(Path.of("../examples/templates"), folder);
-    GivenContent content = load();
+    GivenContent content = loadWithReceipt();
     var warnings = new RenderWarnings();
 
     warnings.during(
@@ -497,8 +497,8 @@ class FolderKindTest {
     return GivenContent.in(folder, settings);
   }
 
-  private GivenContent loadWithReceipt() {
-    return GivenContent.withReceiptIn(folder);
+  private GivenContent loadWithReceipt(String... settings) {
+    return GivenContent.withReceiptIn(folder, settings);
   }
 
   private static Envelope resent(GivenContent content, Envelope original) {

@@ -64,15 +64,18 @@ public final class GivenContent {
   }
 
   /** With a template folder and one built-in kind: compiling the others takes most of the time. */
-  static GivenContent withReceiptIn(Path folder) {
-    return new GivenContent(Stream.of(new ReceiptEmail()), "templates", folder.toString());
+  static GivenContent withReceiptIn(Path folder, String... namesAndValues) {
+    return new GivenContent(Stream.of(new ReceiptEmail()), settings(folder, namesAndValues));
   }
 
   /** With a template folder. */
   static GivenContent in(Path folder, String... namesAndValues) {
-    return new GivenContent(
-        Stream.concat(Stream.of("templates", folder.toString()), Stream.of(namesAndValues))
-            .toArray(String[]::new));
+    return new GivenContent(settings(folder, namesAndValues));
+  }
+
+  private static String[] settings(Path folder, String... namesAndValues) {
+    return Stream.concat(Stream.of("templates", folder.toString()), Stream.of(namesAndValues))
+        .toArray(String[]::new);
   }
 
   /** Backdates the file, so that it counts as completely copied. */

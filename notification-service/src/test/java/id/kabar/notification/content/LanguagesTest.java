@@ -94,7 +94,7 @@ class LanguagesTest {
   void shopsOwnSentenceIgnoresWhatIsLeftToRefund() throws IOException {
     write("en/labels.properties", "paidCancellation.message=A refund follows.");
     write("en/cancellation/body.txt", "{{label.paidCancellation.preheader}}");
-    GivenContent content = load();
+    GivenContent content = loadAllKinds();
 
     assertThat(content.email("paid-cancellation", "{'refundableAmount': 0}").text())
         .contains("A refund follows.");
@@ -172,13 +172,13 @@ class LanguagesTest {
           {{label.own}}
         """);
 
-    assertThat(load().templates.run()).hasSize(1);
+    assertThat(loadAllKinds().templates.run()).hasSize(1);
   }
 
   @Test
   void everyKindHasASubjectOfItsOwnInEveryLanguage() throws IOException {
     List<String> languages = languages();
-    GivenContent content = load("languages", String.join(",", languages));
+    GivenContent content = loadAllKinds("languages", String.join(",", languages));
 
     for (String kind : content.kinds.names()) {
       assertThat(languages.stream().map(each -> content.email(kind, in(each))))
@@ -203,7 +203,7 @@ class LanguagesTest {
 
   @Test
   void frenchHasASpaceBeforeEachColon() {
-    GivenContent content = load("languages", "fr");
+    GivenContent content = loadAllKinds("languages", "fr");
 
     for (String kind : content.kinds.names()) {
       assertThat(content.email(kind, in("fr")).text())
@@ -236,7 +236,7 @@ class LanguagesTest {
   void upgradeKeepsTheShopsEnglishReceiptForGermanCustomers() throws IOException {
     write("en/receipt/subject.txt", "Our own");
     write("de/labels.properties", "greeting=Hallo\ntotal=Summe");
-    GivenContent content = load("language", "de");
+    GivenContent content = loadAllKinds("language", "de");
 
     assertThat(subject(content, "de")).isEqualTo("Our own");
     assertThat(content.templates.run().toString()).contains("EMAIL_LANGUAGES=de");
@@ -261,7 +261,7 @@ class LanguagesTest {
 
   @Test
   void oneFileAddsALanguageWhichSurvivesABrokenEdit() throws IOException {
-    GivenContent content = load();
+    GivenContent content = loadAllKinds();
 
     write(
         "sv_SE/labels.properties",
@@ -317,6 +317,10 @@ class LanguagesTest {
   }
 
   private GivenContent load(String... settings) {
+    return GivenContent.withReceiptIn(folder, settings);
+  }
+
+  private GivenContent loadAllKinds(String... settings) {
     return GivenContent.in(folder, settings);
   }
 
