@@ -39,6 +39,8 @@ public final class OpenApiTools {
         "node_modules/.bin/tsc",
         "--strict",
         "--skipLibCheck",
+        "--typeRoots",
+        "none", // else it parses the types that all other tools have installed
         "--target",
         "es2022",
         "--module",

@@ -191,7 +191,7 @@ class KabarScriptIT {
         run(
             folder,
             Map.of("SOURCE", CHECKOUT.toString(), "CLONE", clone.toString()),
-            "git -c advice.detachedHead=false clone -q -c core.autocrlf=true \"file://$SOURCE\""
+            "git -c advice.detachedHead=false clone -q --depth 1 -c core.autocrlf=true \"file://$SOURCE\""
                 + " \"$CLONE\"");
 
     assertThat(cloned).isEqualTo(new Run(0, ""));
@@ -221,10 +221,13 @@ class KabarScriptIT {
   private void takeBuilt(Path checkout) throws IOException {
     Path built = CHECKOUT.resolve("tools/fault-testing/target");
     Path target = Files.createDirectories(checkout.resolve("tools/fault-testing/target"));
-    Files.copy(built.resolve("fault-testing.jar"), target.resolve("fault-testing.jar"));
+    Path jar = Files.copy(built.resolve("fault-testing.jar"), target.resolve("fault-testing.jar"));
     links.add(Files.createSymbolicLink(target.resolve("lib"), built.resolve("lib")));
     // An archive of classes that is as good as none; the script would make one for a later start.
-    Files.createFile(target.resolve("kabar-%s.jsa".formatted(System.getProperty("java.version"))));
+    Path archive = target.resolve("kabar-%s.jsa".formatted(System.getProperty("java.version")));
+    Files.setLastModifiedTime(
+        Files.createFile(archive),
+        FileTime.from(Files.getLastModifiedTime(jar).toInstant().plusSeconds(1)));
   }
 
   private static Run run(Path folder, Map<String, String> environment, String script)
