@@ -146,7 +146,7 @@ public final class Check implements Callable<Integer> {
               unavailable);
         }
       }
-      Polling.pause(Duration.ofMillis(500));
+      Polling.pause(Duration.ofSeconds(1));
     }
   }
 

@@ -193,6 +193,17 @@ public record Sources(
    * @param inbox what it did, as far as that is known
    */
   public History read(List<Delivery> inbox) {
+    try (Connection ledger = DriverManager.getConnection(notifications, user, password);
+        Connection outbox = DriverManager.getConnection(orders, user, password)) {
+      return read(inbox, ledger, outbox);
+    } catch (SQLException e) {
+      throw new ServerFailed(
+          "Failed to read %s or %s: %s".formatted(notifications, orders, e.getMessage()), e);
+    }
+  }
+
+  private History read(List<Delivery> inbox, Connection notifications, Connection orders)
+      throws SQLException {
     // Read from the last service to the first, so that no record is younger than the rows it is
     // compared with.
     List<Fact> facts = new ArrayList<>(inbox);
@@ -244,34 +255,27 @@ public record Sources(
   }
 
   /** Returns no rows for a database of an earlier version, which lacks the newer tables. */
-  private List<Fact> rowsIfMigrated(String database, String kind, String sql) {
+  private static List<Fact> rowsIfMigrated(Connection database, String kind, String sql)
+      throws SQLException {
     try {
       return rows(database, kind, sql);
-    } catch (ServerFailed e) {
-      if (e.getCause() instanceof SQLException cause
-          && NOT_MIGRATED.contains(String.valueOf(cause.getSQLState()))) {
+    } catch (SQLException e) {
+      if (NOT_MIGRATED.contains(String.valueOf(e.getSQLState()))) {
         return List.of();
       }
       throw e;
     }
   }
 
-  private List<Fact> rows(String database, String kind, String sql) {
+  private static List<Fact> rows(Connection database, String kind, String sql) throws SQLException {
     String json = "select json_build_object('%s', fact) from (%s) fact".formatted(kind, sql);
-    return texts(database, json).stream().map(row -> JSON.readValue(row, Fact.class)).toList();
-  }
-
-  private List<String> texts(String database, String sql) {
-    try (Connection connection = DriverManager.getConnection(database, user, password);
-        Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(sql)) {
-      List<String> texts = new ArrayList<>();
+    try (Statement statement = database.createStatement();
+        ResultSet rows = statement.executeQuery(json)) {
+      List<Fact> facts = new ArrayList<>();
       while (rows.next()) {
-        texts.add(rows.getString(1));
+        facts.add(JSON.readValue(rows.getString(1), Fact.class));
       }
-      return texts;
-    } catch (SQLException e) {
-      throw new ServerFailed("Failed to read %s: %s".formatted(database, e.getMessage()), e);
+      return facts;
     }
   }
 }
