@@ -2,7 +2,9 @@ package id.kabar.systemtests;
 
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.localstack.servers.Provisioning;
+import id.kabar.testservers.Database;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
@@ -11,7 +13,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Both databases, as their superuser sees them. */
@@ -63,7 +64,7 @@ record Databases(Sources sources) {
 
   /** Ends the claim of a killed instance, as the passing of its lifetime would. */
   void expireClaim(String eventId) {
-    JdbcClient.create(source(sources.notifications()))
+    jdbc(sources.notifications())
         .sql(
             """
             with claim as (
@@ -82,16 +83,15 @@ record Databases(Sources sources) {
 
   /** A database as the local stack makes them, and nothing in it; returns its JDBC URL. */
   String create(String name, String owner) throws SQLException {
-    try (Connection connection = source(sources.orders()).getConnection()) {
+    try (Connection connection =
+        DriverManager.getConnection(sources.orders(), sources.user(), sources.password())) {
       Provisioning.database(connection, name, owner);
     }
     return sibling(name);
   }
 
   void drop(String name) {
-    JdbcClient.create(source(sources.orders()))
-        .sql("drop database %s with (force)".formatted(name))
-        .update();
+    jdbc(sources.orders()).sql("drop database %s with (force)".formatted(name)).update();
   }
 
   /** The versions a database was brought to, each as often as that happened. */
@@ -207,7 +207,7 @@ record Databases(Sources sources) {
 
   /** As the passing of their hour would. */
   void expireSecrets() {
-    JdbcClient.create(source(sources.orders()))
+    jdbc(sources.orders())
         .sql(
             "update email_request set expires_at = now() where secret; update secret_row set expires_at = now()")
         .update();
@@ -215,7 +215,7 @@ record Databases(Sources sources) {
 
   /** As the passing of its retention would. */
   void ageMessage(String eventId) {
-    JdbcClient.create(source(sources.orders()))
+    jdbc(sources.orders())
         .sql(
             "update attachment set created_at = now() - interval '1 year' where event_id = ?::uuid")
         .param(eventId)
@@ -227,14 +227,10 @@ record Databases(Sources sources) {
   }
 
   private List<String> texts(String database, String sql, Object... parameters) {
-    return JdbcClient.create(source(database))
-        .sql(sql)
-        .params(parameters)
-        .query(String.class)
-        .list();
+    return jdbc(database).sql(sql).params(parameters).query(String.class).list();
   }
 
-  private DriverManagerDataSource source(String database) {
-    return new DriverManagerDataSource(database, sources.user(), sources.password());
+  private JdbcClient jdbc(String database) {
+    return Sessions.of(new Database(database, sources.user(), sources.password()));
   }
 }

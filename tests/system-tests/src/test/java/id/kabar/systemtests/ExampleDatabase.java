@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * A shop's database that has {@code kabar_outbox}.
@@ -54,9 +53,7 @@ record ExampleDatabase(Database owner, Database reader) {
 
   /** Runs SQL as the shop. */
   JdbcClient.StatementSpec sql(String sql) {
-    return JdbcClient.create(
-            new DriverManagerDataSource(owner.jdbcUrl(), owner.user(), owner.password()))
-        .sql(sql);
+    return Sessions.of(owner).sql(sql);
   }
 
   int count(String query) {

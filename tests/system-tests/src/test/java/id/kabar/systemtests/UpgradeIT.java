@@ -14,6 +14,7 @@ import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
+import id.kabar.testservers.Database;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -34,10 +35,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -46,7 +44,6 @@ import tools.jackson.databind.JsonNode;
  * and emails paused.
  */
 @Tag("slow")
-@Execution(ExecutionMode.CONCURRENT) // otherwise this long class runs alone at the end
 class UpgradeIT {
 
   private static final Path RELEASED = Path.of("src/test/resources/released");
@@ -504,8 +501,7 @@ class UpgradeIT {
   }
 
   private static JdbcClient database(LocalStack stack, String name) {
-    return JdbcClient.create(
-        new DriverManagerDataSource(stack.postgres().jdbcUrl(name), SUPERUSER, SUPERUSER));
+    return Sessions.of(new Database(stack.postgres().jdbcUrl(name), SUPERUSER, SUPERUSER));
   }
 
   /**
