@@ -63,10 +63,13 @@ final class ConnectedShop implements AutoCloseable {
             "select concat_ws(' ', type, order_number, error) from kabar_outbox where status <> 'done'");
   }
 
-  /** {@link RunningKabar} starts order-service again, with the stack's own settings. */
+  /**
+   * {@link RunningKabar} starts order-service with the stack's own settings for the next test that
+   * needs it.
+   */
   @Override
   public void close() {
     settings.clear();
-    kabar.kill(ORDER_SERVICE);
+    kabar.dismissOrderService();
   }
 }

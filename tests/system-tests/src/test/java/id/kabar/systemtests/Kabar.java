@@ -49,6 +49,8 @@ final class Kabar implements AutoCloseable {
   /** What the provider had accepted before it forgot it. */
   private List<Delivery> forgotten = List.of();
 
+  private boolean withoutOrderService;
+
   /**
    * @param stack a started one
    */
@@ -139,11 +141,24 @@ final class Kabar implements AutoCloseable {
     start(PROVIDER);
   }
 
+  /** Kills order-service, and lets {@link #heal()} skip it until {@link #requireOrderService()}. */
+  void dismissOrderService() {
+    kill(ORDER_SERVICE);
+    withoutOrderService = true;
+  }
+
+  void requireOrderService() {
+    if (withoutOrderService) {
+      withoutOrderService = false;
+      start(ORDER_SERVICE);
+    }
+  }
+
   /** Everything runs again, as many as there were, and the provider works. */
   void heal() {
     stack.instances().values().forEach(ServerProcess::thaw);
     for (Service service : Service.values()) {
-      if (!service.scalable()) {
+      if (!service.scalable() && !(service == Service.ORDER_SERVICE && withoutOrderService)) {
         stack.start(service.label());
       }
     }
@@ -160,6 +175,7 @@ final class Kabar implements AutoCloseable {
   /** The id of the event of a payment. */
   String eventOf(Purchase purchase) {
     return patiently("the payment's event")
+        .pollDelay(Duration.ZERO)
         .until(() -> databases.eventOf(purchase.orderId()), Optional::isPresent)
         .orElseThrow();
   }
@@ -199,6 +215,7 @@ final class Kabar implements AutoCloseable {
 
   private Letter awaitLetter(Purchase purchase, Predicate<Letter> expected) {
     return patiently("the dead letter of order " + purchase.orderId())
+        .pollDelay(Duration.ZERO)
         .until(
             () -> operator.letterOf(purchase.orderId()),
             letter -> letter.filter(expected).isPresent())

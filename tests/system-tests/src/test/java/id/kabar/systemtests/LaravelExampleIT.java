@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** examples/laravel on the real framework and MariaDB. */
 @ExtendWith(RunningKabar.class)
+@ConnectsAShop
 @Tag("slow")
 class LaravelExampleIT {
 

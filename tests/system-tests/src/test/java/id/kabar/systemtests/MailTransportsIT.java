@@ -33,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  * integrations/php, integrations/django and 0.5.0's files, on the real frameworks and databases.
  */
 @ExtendWith(RunningKabar.class)
+@ConnectsAShop
 @Tag("slow")
 class MailTransportsIT {
 

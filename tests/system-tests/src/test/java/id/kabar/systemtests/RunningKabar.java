@@ -70,6 +70,9 @@ final class RunningKabar
       context.getRoot().getStore(Namespace.GLOBAL).put(kabar, kabar); // which closes it in the end
     }
     USED.put(test, kabar);
+    if (!test.isAnnotationPresent(ConnectsAShop.class)) {
+      kabar.requireOrderService();
+    }
     return kabar;
   }
 
@@ -87,6 +90,7 @@ final class RunningKabar
         System.out.println(test + "\n" + kabar.settle());
         settled = true;
       } else if (failure instanceof ConditionTimeoutException) {
+        kabar.requireOrderService();
         kabar.settle(); // throws if the wait timed out because an email was lost
         failure.addSuppressed(new Exception(TestReports.HISTORY_INTACT));
       }

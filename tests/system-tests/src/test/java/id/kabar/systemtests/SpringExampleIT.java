@@ -19,6 +19,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 
 /** examples/spring on PostgreSQL. This module's POM compiles it with the tests. */
 @ExtendWith(RunningKabar.class)
+@ConnectsAShop
 @Tag("slow")
 class SpringExampleIT {
 

@@ -19,6 +19,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Runs the plugin of examples/vendure in Vendure, on PostgreSQL. */
 @ExtendWith(RunningKabar.class)
+@ConnectsAShop
 @Tag("slow")
 class VendureExampleIT {
 

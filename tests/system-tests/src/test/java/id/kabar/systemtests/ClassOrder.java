@@ -1,0 +1,43 @@
+package id.kabar.systemtests;
+
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.ClassDescriptor;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.ClassOrdererContext;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Keeps the classes of {@link RunningKabar} together, because an unused stack still polls, and
+ * among them those that connect a shop, which saves starts of order-service. One of JUnit's threads
+ * takes classes from the end of the list, and the others from its beginning.
+ */
+final class ClassOrder implements ClassOrderer {
+
+  /** They start early, so that none runs alone at the end. The last one starts first. */
+  private static final List<Class<?>> LONG =
+      List.of(
+          NotificationCrashIT.class,
+          BackupRunbookIT.class,
+          ChaosIT.class,
+          ReadmeIT.class,
+          UpgradeIT.class,
+          DataLossIT.class,
+          RollingUpgradeIT.class);
+
+  @Override
+  public void orderClasses(ClassOrdererContext context) {
+    context
+        .getClassDescriptors()
+        .sort(
+            Comparator.comparing(ClassOrder::sharesAStack)
+                .thenComparing(test -> test.isAnnotated(ConnectsAShop.class))
+                .thenComparingInt(test -> -LONG.indexOf(test.getTestClass()))
+                .thenComparing(ClassDescriptor::getDisplayName));
+  }
+
+  private static boolean sharesAStack(ClassDescriptor test) {
+    return test.findRepeatableAnnotations(ExtendWith.class).stream()
+        .anyMatch(it -> List.of(it.value()).contains(RunningKabar.class));
+  }
+}
