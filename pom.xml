@@ -660,13 +660,33 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- For the images: each jar tells in META-INF/sbom what it is made of, and no test is built -->
+			<!-- For the images: each service's jar tells in META-INF/sbom what it is made of, and no test is built -->
 			<id>image</id>
 			<build>
 				<plugins>
 					<plugin>
 						<groupId>org.cyclonedx</groupId>
 						<artifactId>cyclonedx-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<!-- Spring Boot's goal would also compute the checksums of all libraries for this parent, before any module starts -->
+								<id>default</id>
+								<phase>none</phase>
+							</execution>
+							<execution>
+								<id>module</id>
+								<phase>generate-resources</phase>
+								<goals>
+									<goal>makeBom</goal>
+								</goals>
+								<configuration>
+									<projectType>application</projectType>
+									<outputDirectory>${project.build.outputDirectory}/META-INF/sbom</outputDirectory>
+									<outputFormat>json</outputFormat>
+									<outputName>application.cdx</outputName>
+								</configuration>
+							</execution>
+						</executions>
 					</plugin>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>

@@ -13,6 +13,10 @@
 	<artifactId>operator-access</artifactId>
 	<description>Operator authentication, diagnostics and address matching.</description>
 
+	<properties>
+		<cyclonedx.skip>true</cyclonedx.skip> <!-- each service's bill of materials includes it -->
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

@@ -13,6 +13,10 @@
 	<artifactId>service-support</artifactId>
 	<description>Startup and database behavior that the three services share.</description>
 
+	<properties>
+		<cyclonedx.skip>true</cyclonedx.skip> <!-- each service's bill of materials includes it -->
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
