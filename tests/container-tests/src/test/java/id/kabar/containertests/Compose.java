@@ -230,6 +230,6 @@ final class Compose implements AutoCloseable {
   }
 
   private void removeEverything() {
-    run(List.of("down", "--volumes", "--timeout", "5"));
+    run(List.of("down", "--volumes", "--timeout", "0"));
   }
 }

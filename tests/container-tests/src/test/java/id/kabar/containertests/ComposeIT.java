@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The stack of compose.yaml keeps Kabar's promises, and is closed where it should be. */
-@Order(2)
+@Order(1)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
@@ -280,6 +280,8 @@ class ComposeIT {
         .isEqualTo("healthy");
     await("Docker has checked a resumed container's health again")
         .atMost(Duration.ofMinutes(2))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(2)) // each poll starts a Docker client per container
         .untilAsserted(this::everyContainerIsHealthy);
   }
 
@@ -412,6 +414,7 @@ class ComposeIT {
     AtomicReference<Verdict> latest = new AtomicReference<>();
     await("%,d payments are mailed".formatted(payments))
         .atMost(Duration.ofMinutes(3))
+        .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(1))
         .ignoreExceptions() // while a server is on its way up again
         .untilAsserted(

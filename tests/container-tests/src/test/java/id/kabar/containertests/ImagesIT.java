@@ -8,7 +8,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,11 +25,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Each image is small, says what it is and what it is made of, and asks for no rights. */
-@Order(1)
+@Order(5)
 @Tag("slow")
 class ImagesIT {
 
   static final long LARGEST = 350_000_000;
+
+  private static final Map<String, List<String>> FILES = new HashMap<>();
 
   @BeforeAll
   static void build() {
@@ -195,6 +199,10 @@ class ImagesIT {
   }
 
   private static List<String> filesIn(String name) {
+    return FILES.computeIfAbsent(name, ImagesIT::export);
+  }
+
+  private static List<String> export(String name) {
     String container = Docker.run("create", ComposeFile.image(name));
     try {
       return Checkout.run("sh", "-c", "docker export " + container + " | tar t").lines().toList();
