@@ -3,6 +3,7 @@ package id.kabar.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.localstack.servers.Ports;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.OnlyInProof;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import tools.jackson.databind.JsonNode;
@@ -28,7 +30,6 @@ import tools.jackson.databind.JsonNode;
  * The README beside those fixtures lists their emails.
  */
 @Tag("slow")
-@ResourceLock("the ports in the fixtures")
 class ReleasedServerIT {
 
   /** A version that has fixtures. */
@@ -49,9 +50,9 @@ class ReleasedServerIT {
   @TempDir private Path original;
 
   @BeforeAll
-  static void unpack(@TempDir Path installation) throws IOException {
+  static void unpack() throws IOException {
     UnpackedRelease.requireDocker();
-    release = UnpackedRelease.in(installation.resolve("release"));
+    release = UnpackedRelease.shared();
   }
 
   @AfterEach
@@ -59,10 +60,10 @@ class ReleasedServerIT {
     release.removeContainersAndImages(folder);
   }
 
-  @ParameterizedTest
-  @FieldSource("RECENT")
-  void upgradeKeepsTheDataAndSendsTheWaitingEmails(Released released) throws IOException {
-    assertUpgrades(released);
+  /** The folder of 0.4.0 has the same format, and its restore below migrates its data. */
+  @Test
+  void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
+    assertUpgrades(LATEST);
   }
 
   @Test
@@ -98,6 +99,7 @@ class ReleasedServerIT {
 
   @ParameterizedTest
   @FieldSource("RECENT")
+  @Execution(ExecutionMode.SAME_THREAD) // all backups name the same ports
   void restoreSendsNothingThatMayHaveBeenSent(Released released) throws IOException {
     assertRestores(released);
   }
@@ -106,6 +108,7 @@ class ReleasedServerIT {
   @OnlyInProof(
       name = "one-server",
       coveredBy = {"ReleasedServerIT", "UpgradeIT"})
+  @Execution(ExecutionMode.SAME_THREAD)
   void restoreOfAnOlderVersionSendsNothingThatMayHaveBeenSent() throws IOException {
     assertRestores(OLDEST);
   }
@@ -154,6 +157,10 @@ class ReleasedServerIT {
     sh(
         """
         cp -Rp '%1$s/server/.' .
+        sed -i.released 's/^ORDER_SERVICE_PORT=.*/ORDER_SERVICE_PORT=%2$s/
+          s/^NOTIFICATION_SERVICE_PORT=.*/NOTIFICATION_SERVICE_PORT=%3$s/
+          s/^WEBHOOK_PORT=.*/WEBHOOK_PORT=%4$s/' .env
+        rm .env.released
         docker compose down --volumes --timeout 0 # after an interrupted run
         docker compose up --detach orders-db notifications-db
         for name in orders notifications; do
@@ -162,7 +169,7 @@ class ReleasedServerIT {
         done
         docker compose exec -T notifications-db psql --username=postgres --command="update ledger_checkpoint set server = 'moved'" notifications </dev/null
         """
-            .formatted(original));
+            .formatted(original, Ports.free(), Ports.free(), Ports.free()));
   }
 
   private void assertRunsThisReleaseWithTheOwnersFiles() throws IOException {

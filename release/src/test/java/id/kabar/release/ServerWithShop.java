@@ -58,7 +58,7 @@ abstract class ServerWithShop {
   }
 
   void initAndStart() throws IOException {
-    release = UnpackedRelease.in(home.resolve("first"));
+    release = UnpackedRelease.shared();
     folder = home;
     JsonNode created =
         json(
@@ -212,6 +212,9 @@ abstract class ServerWithShop {
   }
 
   static ConditionFactory eventually() {
-    return await().pollInterval(Duration.ofSeconds(1)).atMost(Duration.ofMinutes(5));
+    return await()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(1))
+        .atMost(Duration.ofMinutes(5));
   }
 }

@@ -11,11 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The release archive in a folder, and the shell of a server's owner who uses it. */
 record UnpackedRelease(Path root) {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+  private static @Nullable UnpackedRelease shared;
 
   static void requireDocker() {
     if (!Programs.isInstalled("docker") || Programs.run(List.of("docker", "info")).code() != 0) {
@@ -23,11 +26,25 @@ record UnpackedRelease(Path root) {
     }
   }
 
+  /** For tests that do not change it. Docker would copy the jars of each further folder. */
+  static synchronized UnpackedRelease shared() throws IOException {
+    if (shared == null) {
+      Path folder = Files.createTempDirectory("kabar-release");
+      Runtime.getRuntime()
+          .addShutdownHook(new Thread(() -> Programs.run(List.of("rm", "-rf", folder.toString()))));
+      shared = in(folder.resolve("release"));
+    }
+    return shared;
+  }
+
   /** Its containers use {@link Java#QUICK_START}, because they start often and send few emails. */
   static UnpackedRelease in(Path folder) throws IOException {
     Path root = Files.createDirectories(folder).toRealPath();
     Programs.output(
         root, List.of("tar", "xzf", System.getProperty("ARCHIVE"), "--strip-components=1"));
+    // Docker takes a file of the same path, size and time for the one that an earlier run has sent.
+    String ownJars = "services/*.jar services/lib/*-" + System.getProperty("VERSION") + ".jar";
+    Programs.output(root, List.of("sh", "-c", "touch " + ownJars));
     var release = new UnpackedRelease(root);
     String environment = "\n    environment:\n";
     release.replace(
