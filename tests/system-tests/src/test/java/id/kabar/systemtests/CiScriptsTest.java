@@ -67,6 +67,30 @@ class CiScriptsTest {
         .endsWith("0 passed, 1 failed, 0 skipped\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true"})
+  void lintFailsIfEitherOfItsConcurrentPartsFails(String linters, String maven) throws Exception {
+    assertThat(lint(linters, maven).output()).endsWith("0 passed, 1 failed, 0 skipped\n");
+  }
+
+  @Test
+  void lintedClassesReplaceThoseOfAnEarlierBuild() throws Exception {
+    Path target = folder.resolve("tools/shop/target");
+    Files.createFile(Files.createDirectories(target.resolve("classes")).resolve("Old.class"));
+    Files.createFile(Files.createDirectories(target.resolve("lint/classes")).resolve("New.class"));
+
+    assertThat(lint("true", "true").code()).isZero();
+
+    assertThat(target.resolve("classes").toFile().list()).containsExactly("New.class");
+  }
+
+  private Run lint(String linters, String maven) throws Exception {
+    return shell(
+        IN_AN_ARCHIVE
+            + "echo true >.ci/install-tools; echo %s >.ci/lint; echo %s >mvnw; .ci/run lint"
+                .formatted(linters, maven));
+  }
+
   @Test
   void summaryListsTheTwentySlowestClasses() throws Exception {
     Run run =
