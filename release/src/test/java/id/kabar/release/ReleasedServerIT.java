@@ -60,10 +60,10 @@ class ReleasedServerIT {
     release.removeContainersAndImages(folder);
   }
 
-  /** The folder of 0.4.0 has the same format, and its restore below migrates its data. */
-  @Test
-  void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
-    assertUpgrades(LATEST);
+  @ParameterizedTest
+  @FieldSource("RECENT")
+  void upgradeKeepsTheDataAndSendsTheWaitingEmails(Released released) throws IOException {
+    assertUpgrades(released);
   }
 
   @Test
