@@ -7,6 +7,7 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;
@@ -219,6 +220,9 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
                 .withHint(FailureKind.UNAVAILABLE));
       }
       handover.begin();
+      if (System.nanoTime() - latest > 0) {
+        throw new HandoverDenied("the database left too little time for the server's reply", null);
+      }
     };
   }
 

@@ -202,6 +202,21 @@ class SmtpProviderTest {
   }
 
   @Test
+  @Tag("slow")
+  void withholdsTheFinalDotWhenTheHandoverLeavesNoTimeForItsReply() {
+    EmailProvider provider = provider("email.smtp.timeout=5s");
+    provider.checkLogin(); // loads the classes of a dialogue
+    Handover stalled =
+        () -> await().during(Duration.ofSeconds(4)).until(() -> server.received() == 0);
+
+    assertThatThrownBy(() -> provider.send(key, emailTo(BUDI), stalled))
+        .isInstanceOf(HandoverDenied.class);
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> server.openConnections() == 0);
+    assertThat(server.received()).isZero();
+  }
+
+  @Test
   void attachmentsExtendTheTimeBeforeTheFinalDot() {
     EmailProvider provider =
         provider("email.smtp.timeout=1ms", "spring.mail.properties.mail.smtp.timeout=0");
