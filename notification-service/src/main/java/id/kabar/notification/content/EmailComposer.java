@@ -105,6 +105,11 @@ public class EmailComposer {
     return !corrected.isErased(envelope.orderId(), envelope.eventId());
   }
 
+  /** For an email that waits for a permit, so that those with one need not wait for the list. */
+  public void refreshCorrections() {
+    corrected.refreshAhead();
+  }
+
   /** As {@link #compose(Envelope, RequestForm)}, for a preview. */
   public Optional<Email> compose(Envelope envelope) {
     return compose(envelope, RequestForm.FIRST).map(MimeConverter::forStaff);

@@ -208,6 +208,22 @@ public class CorrectedOrders {
     return current;
   }
 
+  /**
+   * Refreshes the list before it is stale, unless another thread does. Other emails use it
+   * meanwhile, whereas all of them would wait for a stale one.
+   */
+  public void refreshAhead() {
+    if (updating.tryLock()) {
+      try {
+        if (isDue(refreshAt - MAX_AGE.toNanos() / 2)) {
+          update(isDue(requestAt));
+        }
+      } finally {
+        updating.unlock();
+      }
+    }
+  }
+
   /** Refreshes the list however recent it is, up to the last page. */
   public void refresh() {
     while (locked(() -> update(true)) == Received.PART) {}

@@ -107,10 +107,10 @@ class EmailSender {
 
   /** Returns nothing unless the email is a small message that can be composed now. */
   Optional<Draft> draft(ClaimedEmail email) {
-
     long startedAt = System.nanoTime();
     var warnings = new RenderWarnings();
     try {
+      composer.refreshCorrections();
       if (email.lane().isLarge() || !composer.mayComposeAhead(email.envelope())) {
         return Optional.empty();
       }

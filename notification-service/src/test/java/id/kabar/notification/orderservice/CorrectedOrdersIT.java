@@ -8,6 +8,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
@@ -107,6 +108,21 @@ class CorrectedOrdersIT {
     assertKnowsBoth(running);
     respond(serviceUnavailable());
     assertKnowsBoth(startInstance());
+  }
+
+  @Test
+  void refreshAheadReceivesTheList() {
+    var unchanged = ORDER_SERVICE.stubFor(get(anyUrl()).willReturn(list("")));
+    CorrectedOrders instance = startInstance();
+    assertThat(instance.isErased(erased, null)).isFalse();
+    ORDER_SERVICE.removeStub(unchanged);
+
+    await()
+        .untilAsserted(
+            () -> {
+              instance.refreshAhead();
+              assertThat(instance.isErased(erased, null)).isTrue();
+            });
   }
 
   @Test
