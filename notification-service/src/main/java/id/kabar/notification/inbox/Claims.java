@@ -170,11 +170,13 @@ public class Claims {
    * Records in one commit that the provider is about to receive the emails. From here on a crash
    * leaves unknown outcomes.
    *
+   * @param earlier results that are committed with the marks
    * @return the emails that may be sent: not those whose claim was lost or has expired, and none
    *     while the ledger is not verified. An event id would be ambiguous, because this instance may
    *     have claimed an email again whose expired claim it still holds.
    */
-  public Set<ClaimedEmail> markMayBeSent(List<ClaimedEmail> emails, String provider) {
+  public Set<ClaimedEmail> markMayBeSent(
+      List<ClaimedEmail> emails, String provider, List<Sent> earlier) {
     Map<String, Object> parameters = new HashMap<>(checkpoints.advanceParameters());
     parameters.put("events", emails.stream().map(ClaimedEmail::eventId).toArray(UUID[]::new));
     parameters.put("claims", emails.stream().map(Claims::eventAndClaim).toArray(String[]::new));
@@ -182,7 +184,8 @@ public class Claims {
     parameters.put("lifetime", lifetime.toString());
     record Mark(String eventAndClaim, long position) {}
     List<Mark> marks =
-        statements.query(
+        results.markSentAndQuery(
+            earlier,
             MARK_MAY_BE_SENT,
             parameters,
             (row, _) -> new Mark(row.getString("claim"), row.getLong("position")));

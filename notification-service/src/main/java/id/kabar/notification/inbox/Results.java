@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.stereotype.Component;
 
 /** Records the outcomes of claims, many per statement. No outcome undoes a recorded acceptance. */
@@ -56,6 +58,24 @@ public class Results {
 
   /** Removes the emails from the inbox and resolves their dead letters. */
   public void markSent(List<Sent> results) {
+    statements.update(MARK_SENT, parametersOf(results));
+    metrics.finished();
+  }
+
+  /** The same in the commit of a query, whose rows it returns. */
+  <T> List<T> markSentAndQuery(
+      List<Sent> results, String sql, Map<String, ?> parameters, RowMapper<T> mapper) {
+    if (results.isEmpty()) {
+      return statements.query(sql, parameters, mapper);
+    }
+    Map<String, Object> all = new HashMap<>(parameters);
+    all.putAll(parametersOf(results));
+    List<T> rows = statements.query(List.of(MARK_SENT, sql), all, mapper);
+    metrics.finished();
+    return rows;
+  }
+
+  private static Map<String, ?> parametersOf(List<Sent> results) {
     long now = System.nanoTime();
     List<SentRow> rows =
         results.stream()
@@ -68,8 +88,7 @@ public class Results {
                         Duration.ofNanos(now - each.at()),
                         storable(String.join("\n", each.warnings()))))
             .toList();
-    statements.update(MARK_SENT, Map.of("results", Rows.of(rows)));
-    metrics.finished();
+    return Map.of("results", Rows.of(rows));
   }
 
   /**

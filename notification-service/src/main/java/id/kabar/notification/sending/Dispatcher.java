@@ -28,11 +28,10 @@ class Dispatcher {
   private final ResultWriter writer;
   private final Lanes lanes;
 
-  /** Emails that are claimed and whose results are not written. */
+  /** Emails that are claimed and have no result yet. */
   private final AtomicInteger held = new AtomicInteger();
 
   private final Semaphore wakeUps = new Semaphore(0);
-  private final WritePace pace = new WritePace(System::nanoTime);
 
   Dispatcher(
       EmailSender sender, ProviderCalls calls, Routes routes, ResultWriter writer, Lanes lanes) {
@@ -45,11 +44,12 @@ class Dispatcher {
 
   /** How many more emails this instance may claim for a route. */
   int freeCapacity(Route route) {
-    return isRunning() ? Math.max(0, route.claimLimit() - held.get()) : 0;
+    return isRunning() ? Math.max(0, route.claimLimit() - held.get() - resultsInCapacity()) : 0;
   }
 
-  private void release(int count) {
-    held.addAndGet(-count);
+  /** Results that the next handover commits must not delay the claim of its email. */
+  private int resultsInCapacity() {
+    return routes.markedAtClaim() == null ? 0 : writer.pending();
   }
 
   void dispatch(List<ClaimedEmail> emails) {
@@ -68,50 +68,41 @@ class Dispatcher {
   }
 
   private void send(ClaimedEmail email, Duration wait) {
-    boolean queued = false;
     try {
       if (wait.isPositive()) {
         Thread.sleep(wait);
       }
-      queued = sendWithPermit(email, routes.choose(email));
+      sendWithPermit(email, routes.choose(email));
     } catch (InterruptedException | RuntimeException e) {
       // As after a crash, the ledger knows whether the email may have been sent.
       log.error("Abandoned event {} until its claim expires", email.eventId(), e);
     } finally {
       lanes.onFinished(email);
-      if (!queued) {
-        release(1);
-      }
+      held.decrementAndGet();
       wakeUp();
     }
   }
 
   /**
-   * Returns whether the result was queued. Without idempotency keys it is written before the
-   * permit's next email is handed over, so a crash leaves at most one unknown outcome per permit.
+   * The result is queued or written before the permit is released, so that {@link MayBeSentWriter}
+   * commits the permit's next mark no earlier.
    */
-  private boolean sendWithPermit(ClaimedEmail email, Route route) {
+  private void sendWithPermit(ClaimedEmail email, Route route) {
     // Without idempotency keys there are few permits, so a download should not occupy one.
     EmailSender.Draft draft =
         route.isFull() && !route.provider().supportsIdempotencyKeys()
             ? sender.draft(email).orElse(null)
             : null;
     route.acquirePermit();
-    boolean holdsPermit = true;
     try {
       Result result = attempt(email, route, draft);
-      if (route.provider().supportsIdempotencyKeys()) {
+      if (result instanceof Sent || route.provider().supportsIdempotencyKeys()) {
         writer.queue(result);
-        return true;
+      } else {
+        writer.writeNow(result);
       }
-      holdsPermit = !(result instanceof Sent);
-      return !(holdsPermit
-          ? writer.writeNow(result)
-          : route.releasePermitAndWrite(() -> writer.writeNow(result)));
     } finally {
-      if (holdsPermit) {
-        route.releasePermit();
-      }
+      route.releasePermit();
     }
   }
 
@@ -125,15 +116,14 @@ class Dispatcher {
   /** Writes the results that have accumulated, if they are due. */
   void writeResults() {
     if (writer.pending() > 0 && untilResultsAreDue().isZero()) {
-      pace.onWrite();
-      writer.flush(this::release);
+      writer.flush();
     }
   }
 
   /** A result holds its claim, so results wait only while they take little of the capacity. */
   private Duration untilResultsAreDue() {
-    return isRunning() && writer.pending() < routes.primary().claimLimit() / 4
-        ? pace.untilNextWrite()
+    return isRunning() && resultsInCapacity() < Math.max(1, routes.primary().claimLimit() / 4)
+        ? writer.untilNextFlush()
         : Duration.ZERO;
   }
 
@@ -150,7 +140,7 @@ class Dispatcher {
   }
 
   boolean isIdle() {
-    return held.get() == 0;
+    return held.get() == 0 && writer.pending() == 0;
   }
 
   boolean isRunning() {

@@ -22,7 +22,8 @@ import org.springframework.stereotype.Component;
  *
  * <p>Every mark updates the ledger's one checkpoint row, so marks cannot commit concurrently. This
  * is a group commit without a delay: one statement at a time marks all emails that have
- * accumulated.
+ * accumulated. That commit includes the results of the emails sent before, so a crash leaves at
+ * most one unknown outcome per permit.
  */
 @Component
 class MayBeSentWriter implements AutoCloseable {
@@ -35,14 +36,16 @@ class MayBeSentWriter implements AutoCloseable {
   private record Request(ClaimedEmail email, String provider, CompletableFuture<Boolean> marked) {}
 
   private final Claims claims;
+  private final ResultWriter results;
   private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
 
   /** Not a caller's thread: that one's deadline would interrupt the statement of all callers. */
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("may-be-sent").factory());
 
-  MayBeSentWriter(Claims claims) {
+  MayBeSentWriter(Claims claims, ResultWriter results) {
     this.claims = claims;
+    this.results = results;
   }
 
   /**
@@ -76,8 +79,9 @@ class MayBeSentWriter implements AutoCloseable {
 
   private void write(String provider, List<Request> group) {
     try {
+      List<ClaimedEmail> emails = group.stream().map(Request::email).toList();
       Set<ClaimedEmail> marked =
-          claims.markMayBeSent(group.stream().map(Request::email).toList(), provider);
+          results.flushSent(sent -> claims.markMayBeSent(emails, provider, sent));
       group.forEach(each -> each.marked().complete(marked.contains(each.email())));
     } catch (RuntimeException e) {
       group.forEach(each -> each.marked().completeExceptionally(e));

@@ -187,7 +187,6 @@ class ProviderCalls {
     @Override
     public void begin() {
       if (!handedOver && routes.markedAtClaim() == null) {
-        route.awaitEarlierResult();
         mayBeSent.mark(claimed, route.provider().identity());
       }
       handedOver = true;

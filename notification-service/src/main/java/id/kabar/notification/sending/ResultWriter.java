@@ -7,10 +7,14 @@ import id.kabar.notification.inbox.Results;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.store.DatabaseErrors;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -22,10 +26,10 @@ class ResultWriter {
   private static final Logger log = LoggerFactory.getLogger(ResultWriter.class);
 
   private final Results results;
-  private final LinkedBlockingQueue<Result> queued = new LinkedBlockingQueue<>();
+  private final WritePace pace = new WritePace(System::nanoTime);
 
-  /** Accessed by the send loop only. */
-  private final List<Result> unwritten = new ArrayList<>();
+  /** A result leaves only after its commit. */
+  private final Queue<Result> queued = new LinkedBlockingQueue<>();
 
   ResultWriter(Results results) {
     this.results = results;
@@ -38,7 +42,7 @@ class ResultWriter {
   /** Writes on the calling thread; returns false if the result had to be queued instead. */
   boolean writeNow(Result result) {
     try {
-      write(new ArrayList<>(List.of(result)), _ -> {});
+      write(new ArrayList<>(List.of(result)));
       return true;
     } catch (RuntimeException e) {
       log.warn(
@@ -51,29 +55,47 @@ class ResultWriter {
   }
 
   int pending() {
-    return queued.size() + unwritten.size();
+    return queued.size();
   }
 
-  /** Writes all queued results, reporting the number of each statement that succeeds. */
-  void flush(Consumer<Integer> written) {
-    queued.drainTo(unwritten);
-    write(unwritten, written);
+  Duration untilNextFlush() {
+    return pace.untilNextWrite();
   }
 
-  private void write(List<Result> batch, Consumer<Integer> written) {
-    written.accept(write(batch, Sent.class, results::markSent));
-    written.accept(write(batch, Erased.class, results::markErased));
-    written.accept(write(batch, Retry.class, results::retryLater));
-    written.accept(write(batch, Failed.class, results::deadLetter));
+  /** Writes all queued results. */
+  synchronized void flush() {
+    pace.onWrite();
+    write(queued);
   }
 
-  private static <T extends Result> int write(
-      List<Result> batch, Class<T> type, Consumer<List<T>> statement) {
-    List<T> matching = batch.stream().filter(type::isInstance).map(type::cast).toList();
+  /** Waits for a flush in progress, and passes the remaining acceptances to another commit. */
+  synchronized <T> T flushSent(Function<List<Sent>, T> commit) {
+    List<Sent> sent = ofType(queued, Sent.class);
+    T result = commit.apply(sent);
+    sent.forEach(queued::remove);
+    if (queued.stream().allMatch(Sent.class::isInstance)) { // any other result needs a flush
+      pace.onWrite();
+    }
+    return result;
+  }
+
+  private void write(Collection<Result> unwritten) {
+    write(unwritten, Sent.class, results::markSent);
+    write(unwritten, Erased.class, results::markErased);
+    write(unwritten, Retry.class, results::retryLater);
+    write(unwritten, Failed.class, results::deadLetter);
+  }
+
+  private static <T extends Result> void write(
+      Collection<Result> unwritten, Class<T> type, Consumer<List<T>> statement) {
+    List<T> matching = ofType(unwritten, type);
     if (!matching.isEmpty()) {
       statement.accept(matching);
-      batch.removeIf(type::isInstance);
+      matching.forEach(unwritten::remove);
     }
-    return matching.size();
+  }
+
+  private static <T> List<T> ofType(Collection<Result> results, Class<T> type) {
+    return results.stream().filter(type::isInstance).map(type::cast).toList();
   }
 }

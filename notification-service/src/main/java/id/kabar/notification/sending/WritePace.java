@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Spaces the writes of results under a sustained load, so that they share commits and rarely delay
- * a claim. A short burst is written without waiting. Not thread-safe.
+ * a claim. A short burst is written without waiting.
  */
 final class WritePace {
 
@@ -20,12 +20,12 @@ final class WritePace {
     this.nextAt = nanoTime.getAsLong() - BURST * INTERVAL;
   }
 
-  void onWrite() {
+  synchronized void onWrite() {
     long now = nanoTime.getAsLong();
     nextAt = now + Math.clamp(nextAt - now, -BURST * INTERVAL, 0) + INTERVAL;
   }
 
-  Duration untilNextWrite() {
+  synchronized Duration untilNextWrite() {
     return Duration.ofNanos(Math.max(0, nextAt - nanoTime.getAsLong()));
   }
 }

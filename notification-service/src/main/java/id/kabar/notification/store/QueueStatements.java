@@ -41,12 +41,19 @@ public class QueueStatements {
   }
 
   public <T> List<T> query(String sql, Map<String, ?> parameters, RowMapper<T> mapper) {
+    return query(List.of(sql), parameters, mapper);
+  }
+
+  /** Runs statements in one round trip and transaction, and returns the rows of the last. */
+  public <T> List<T> query(List<String> sql, Map<String, ?> parameters, RowMapper<T> mapper) {
     return jdbc.execute(
-        SETTINGS + sql,
+        SETTINGS + String.join(";", sql),
         parameters,
         statement -> {
           statement.execute();
-          statement.getMoreResults();
+          for (int i = 0; i < sql.size(); i++) {
+            statement.getMoreResults();
+          }
           try (ResultSet rows = statement.getResultSet()) {
             return new RowMapperResultSetExtractor<>(mapper).extractData(rows);
           }

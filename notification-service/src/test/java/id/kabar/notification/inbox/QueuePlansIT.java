@@ -311,7 +311,7 @@ class QueuePlansIT {
         (Object) arrivals.stream().map(GivenStore::id).toArray(UUID[]::new));
     measure("claim of new emails", () -> first.addAll(store.claims.claim(upTo(BATCH))));
     assertThat(first).hasSameSizeAs(second).hasSameSizeAs(arrivals);
-    measure("markMayBeSent", () -> store.claims.markMayBeSent(first, "smtp"));
+    measure("markMayBeSent", () -> store.claims.markMayBeSent(first, "smtp", List.of()));
     measure(
         "deadLetter",
         () ->

@@ -85,9 +85,23 @@ class TransitionsIT {
 
     assertThat(
             store.claims.markMayBeSent(
-                Stream.concat(Stream.of(stale), current.stream()).toList(), "smtp"))
+                Stream.concat(Stream.of(stale), current.stream()).toList(), "smtp", List.of()))
         .hasSize(2)
         .containsExactlyInAnyOrderElementsOf(current);
+  }
+
+  @Test
+  void markSharesItsCommitWithEarlierResults() {
+    var earlier = new Sent(store.claimOnly(email), "smtp", "message", System.nanoTime());
+    store.enqueue(receipt());
+    List<ClaimedEmail> next = store.claim();
+
+    assertThat(store.claims.markMayBeSent(next, "smtp", List.of(earlier)))
+        .containsExactly(next.getFirst());
+
+    assertThat(store.texts("select concat_ws(' ', state, unknown_provider) from processed_event"))
+        .containsExactlyInAnyOrder("SENT", "SENDING smtp");
+    assertThat(store.texts("select distinct xmin::text from processed_event")).hasSize(1);
   }
 
   @Test

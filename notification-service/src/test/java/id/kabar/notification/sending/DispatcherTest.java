@@ -1,11 +1,12 @@
 package id.kabar.notification.sending;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.timeout;
-import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -33,24 +34,33 @@ class DispatcherTest {
   void resultsNeverDelayAStopOrABacklog(boolean running, int results, int claimLimit) {
     given(running, results, claimLimit);
 
-    for (int turn = 0; turn < 100; turn++) {
-      dispatcher.writeResults();
-    }
+    dispatcher.writeResults();
 
-    verify(writer, times(100)).flush(any());
+    verify(writer).flush();
   }
 
   @Test
   @Timeout(60)
   void waitingResultsAreWrittenWithoutAWakeUp() throws InterruptedException {
     given(true, 1, 128);
+    when(writer.untilNextFlush()).thenReturn(Duration.ofMillis(1), Duration.ZERO);
 
-    for (int turn = 0; turn < 25; turn++) {
-      dispatcher.awaitWork(Duration.ofHours(1));
-      dispatcher.writeResults();
-    }
+    dispatcher.awaitWork(Duration.ofHours(1));
+    dispatcher.writeResults();
 
-    verify(writer, times(25)).flush(any());
+    verify(writer).flush();
+  }
+
+  @Test
+  void resultsThatTheNextHandoverCommitsTakeNoCapacity() {
+    given(true, 8, 16);
+    assertThat(dispatcher.freeCapacity(routes.primary())).isEqualTo(8);
+
+    when(routes.markedAtClaim()).thenReturn(null);
+    dispatcher.writeResults();
+
+    assertThat(dispatcher.freeCapacity(routes.primary())).isEqualTo(16);
+    verify(writer, never()).flush();
   }
 
   @Test
@@ -92,6 +102,8 @@ class DispatcherTest {
   private void given(boolean running, int results, int claimLimit) {
     when(calls.isEnabled()).thenReturn(running);
     when(writer.pending()).thenReturn(results);
+    when(writer.untilNextFlush()).thenReturn(Duration.ofMillis(1));
+    when(routes.markedAtClaim()).thenReturn("http");
     when(routes.primary().claimLimit()).thenReturn(claimLimit);
   }
 }

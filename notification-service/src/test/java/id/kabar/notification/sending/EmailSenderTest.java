@@ -1,13 +1,12 @@
 package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.reset;
-import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -53,21 +52,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.ArgumentCaptor;
 import org.springframework.dao.DataAccessResourceFailureException;
 
 /** When an email is sent, and when it counts as "may be sent" without idempotency keys. */
 class EmailSenderTest {
 
   private final Claims claims = mock();
-  @AutoClose private final MayBeSentWriter mayBeSent = new MayBeSentWriter(claims);
+  private final ResultWriter writer = new ResultWriter(mock());
+  @AutoClose private final MayBeSentWriter mayBeSent = new MayBeSentWriter(claims, writer);
   private final EmailComposer composer = mock();
   private final Downloads downloads = mock();
   private final EmailProviders providers = mock();
@@ -95,7 +94,7 @@ class EmailSenderTest {
   void everythingWorks() {
     when(composer.compose(any(), any()))
         .thenReturn(Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h")));
-    when(claims.markMayBeSent(any(), any()))
+    when(claims.markMayBeSent(any(), any(), any()))
         .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
     when(providers.claimLifetime()).thenReturn(Duration.ofHours(1));
   }
@@ -111,7 +110,7 @@ class EmailSenderTest {
   @Test
   void sendsNothingUnlessMayBeSentWasRecorded() {
     reset(claims);
-    when(claims.markMayBeSent(any(), any()))
+    when(claims.markMayBeSent(any(), any(), any()))
         .thenReturn(Set.of())
         .thenThrow(new DataAccessResourceFailureException("down"))
         .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
@@ -121,33 +120,27 @@ class EmailSenderTest {
   }
 
   @Test
-  void nextDialogueStartsAtOnceButIsHandedOverOnlyAfterTheEarlierResult() {
+  void nextHandoverOfAPermitCommitsItsEarlierResult() {
     EmailProvider server = mock();
     when(server.concurrencyLimit()).thenReturn(1);
-    List<Thread> dialogues = new CopyOnWriteArrayList<>();
     when(server.send(any(), any(), any()))
         .thenAnswer(
             call -> {
-              dialogues.add(Thread.currentThread());
               call.<Handover>getArgument(2).begin();
-              return "id";
+              return "id-" + calls.incrementAndGet();
             });
     Routes routes = routes("smtp", server);
-    var committed = new CompletableFuture<Boolean>();
-    ResultWriter writer = mock();
-    when(writer.writeNow(any())).thenAnswer(_ -> committed.join());
     var dispatcher = new Dispatcher(sender(routes), providerCalls, routes, writer, mock());
 
-    dispatcher.dispatch(List.of(GivenEmails.message(), GivenEmails.message()));
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> dialogues.size() == 2 && dialogues.getLast().getState() == Thread.State.WAITING);
-    verify(claims).markMayBeSent(any(), any());
+    dispatcher.dispatch(
+        List.of(GivenEmails.message(), GivenEmails.message(), GivenEmails.message()));
 
-    committed.complete(true);
-    await().atMost(Duration.ofMinutes(1)).until(dispatcher::isIdle);
-    verify(claims, times(2)).markMayBeSent(any(), any());
+    ArgumentCaptor<List<Sent>> earlier = ArgumentCaptor.captor();
+    verify(claims, timeout(60_000).times(3)).markMayBeSent(any(), any(), earlier.capture());
+    assertThat(earlier.getAllValues())
+        .map(sent -> sent.stream().map(Sent::messageId).toList())
+        .containsExactly(List.of(), List.of("id-1"), List.of("id-2"));
+    assertThat(dispatcher.isIdle()).as("the last result is not written").isFalse();
   }
 
   @ParameterizedTest
@@ -294,7 +287,7 @@ class EmailSenderTest {
   void renderErrorIsNoUnknownOutcome() {
     when(composer.compose(any(), any())).thenThrow(new IllegalStateException("broken template"));
     assertThat(((Retry) send(accepting)).attempt().outcomeUnknown()).isFalse();
-    verify(claims, never()).markMayBeSent(any(), any());
+    verify(claims, never()).markMayBeSent(any(), any(), any());
   }
 
   @Test

@@ -41,11 +41,13 @@ class MayBeSentWriterTest {
 
   private final BlockingQueue<Statement> statements = new LinkedBlockingQueue<>();
   private final Claims claims = mock();
-  @AutoClose private final MayBeSentWriter writer = new MayBeSentWriter(claims);
+
+  @AutoClose
+  private final MayBeSentWriter writer = new MayBeSentWriter(claims, new ResultWriter(mock()));
 
   @BeforeEach
   void holdEveryStatement() {
-    when(claims.markMayBeSent(any(), any()))
+    when(claims.markMayBeSent(any(), any(), any()))
         .thenAnswer(
             call -> {
               var statement =

@@ -214,7 +214,7 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public boolean markMayBeSent(ClaimedEmail email, String provider) {
-    return claims.markMayBeSent(List.of(email), provider).contains(email);
+    return claims.markMayBeSent(List.of(email), provider, List.of()).contains(email);
   }
 
   public void markSent(ClaimedEmail email) {

@@ -1,13 +1,8 @@
 package id.kabar.notification.sending.state;
 
-import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.provider.SelectedProvider;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 
 /** A provider with its state, and the permits that bound its concurrent calls. */
 public final class Route {
@@ -18,9 +13,6 @@ public final class Route {
   private final ReentrantLock lock = new ReentrantLock(true);
   private final Condition permitFree = lock.newCondition();
   private int inFlight;
-
-  /** The results that are being written without their permits, and that no email awaits yet. */
-  private final Queue<CountDownLatch> unwritten = new ConcurrentLinkedQueue<>();
 
   Route(SelectedProvider provider, ProviderState state, int maxInFlight) {
     this.provider = provider;
@@ -82,40 +74,6 @@ public final class Route {
       }
     } finally {
       lock.unlock();
-    }
-  }
-
-  /**
-   * Releases the permit of a sent email, so that the next dialogue overlaps with the writing of its
-   * result. That dialogue must {@link #awaitEarlierResult} before it hands its own email over.
-   */
-  public <T> T releasePermitAndWrite(Supplier<T> write) {
-    var written = new CountDownLatch(1);
-    unwritten.add(written);
-    releasePermit();
-    try {
-      return write.get();
-    } finally {
-      unwritten.remove(written);
-      written.countDown();
-    }
-  }
-
-  /** Keeps the emails that may be sent, but have no stored result, within the number of permits. */
-  public void awaitEarlierResult() {
-    CountDownLatch earlier = unwritten.poll();
-    while (earlier != null && earlier.getCount() == 0) {
-      earlier = unwritten.poll();
-    }
-    if (earlier == null) {
-      return;
-    }
-    try {
-      earlier.await();
-    } catch (InterruptedException e) {
-      unwritten.add(earlier); // for the next email with this permit
-      Thread.currentThread().interrupt();
-      throw new HandoverDenied("the call timed out while waiting for the database", e);
     }
   }
 

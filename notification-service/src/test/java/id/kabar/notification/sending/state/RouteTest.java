@@ -1,10 +1,8 @@
 package id.kabar.notification.sending.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.GivenEmails;
 import java.time.Duration;
 import java.util.List;
@@ -15,22 +13,6 @@ class RouteTest {
 
   private final Route route =
       new Route(GivenEmails.provider("smtp", (_, _) -> "id"), new GivenRoutes().sending(), 4);
-
-  @Test
-  void unwrittenResultAlsoHoldsBackTheEmailAfterOneThatTimedOut() {
-    route.acquirePermit();
-
-    route.releasePermitAndWrite(
-        () -> {
-          for (int email = 0; email < 2; email++) {
-            Thread.currentThread().interrupt();
-            Throwable denied = catchThrowable(route::awaitEarlierResult);
-            assertThat(Thread.interrupted()).isTrue();
-            assertThat(denied).isInstanceOf(HandoverDenied.class);
-          }
-          return true;
-        });
-  }
 
   @Test
   void claimsAgainOnceOnlyHalfAsManyEmailsWaitAsThereArePermits() throws InterruptedException {
