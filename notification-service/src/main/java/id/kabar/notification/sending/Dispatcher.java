@@ -88,9 +88,10 @@ class Dispatcher {
    * commits the permit's next mark no earlier.
    */
   private void sendWithPermit(ClaimedEmail email, Route route) {
-    // Without idempotency keys there are few permits, so a download should not occupy one.
+    // Without idempotency keys there are few permits, so a download should not occupy one that
+    // another claimed email could use first.
     EmailSender.Draft draft =
-        route.isFull() && !route.provider().supportsIdempotencyKeys()
+        held.get() > route.limit() && !route.provider().supportsIdempotencyKeys()
             ? sender.draft(email).orElse(null)
             : null;
     route.acquirePermit();

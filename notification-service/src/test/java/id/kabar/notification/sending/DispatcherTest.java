@@ -16,6 +16,7 @@ import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CyclicBarrier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,23 +81,26 @@ class DispatcherTest {
   }
 
   @Test
-  void messageThatMustWaitIsComposedBeforeItTakesAPermit() {
+  void messagesThatOutnumberThePermitsAreComposedBeforeTheyTakeOne() {
     Route route = mock(Route.class, RETURNS_DEEP_STUBS);
     EmailSender sender = mock();
     ClaimedEmail email = mock();
     EmailSender.Draft draft = mock();
     when(calls.isEnabled()).thenReturn(true);
     when(routes.choose(any())).thenReturn(route);
-    when(route.isFull()).thenReturn(true);
-    when(sender.draft(email)).thenReturn(Optional.of(draft));
+    when(route.limit()).thenReturn(1);
+    when(route.provider().supportsIdempotencyKeys()).thenReturn(false);
+    var drafting = new CyclicBarrier(2, () -> verify(route, never()).acquirePermit());
+    when(sender.draft(email))
+        .thenAnswer(
+            _ -> {
+              drafting.await();
+              return Optional.of(draft);
+            });
 
-    new Dispatcher(sender, calls, routes, writer, mock()).dispatch(List.of(email));
+    new Dispatcher(sender, calls, routes, writer, mock()).dispatch(List.of(email, email));
 
-    verify(route, timeout(60_000)).releasePermit();
-    InOrder order = inOrder(route, sender);
-    order.verify(sender).draft(email);
-    order.verify(route).acquirePermit();
-    order.verify(sender).send(email, route, draft);
+    verify(sender, timeout(60_000).times(2)).send(email, route, draft);
   }
 
   private void given(boolean running, int results, int claimLimit) {

@@ -52,16 +52,6 @@ public final class Route {
     }
   }
 
-  /** Whether {@link #acquirePermit} would wait. */
-  public boolean isFull() {
-    lock.lock();
-    try {
-      return inFlight >= limit();
-    } finally {
-      lock.unlock();
-    }
-  }
-
   public void acquirePermit() {
     lock.lock();
     try {
