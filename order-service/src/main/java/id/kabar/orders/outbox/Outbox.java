@@ -115,6 +115,11 @@ public class Outbox {
         });
   }
 
+  /** Writers that wait for a core count as busy connections, so that the relays' batches grow. */
+  public void setWaitingWriters(int count) {
+    wakeUps.setWaitingWriters(count);
+  }
+
   /** Throws {@link EventTooLarge} if an event of this size, with its headers, would be rejected. */
   public void requireRoomFor(long bytes) {
     if (bytes > settings.maxPayload().toBytes()) {

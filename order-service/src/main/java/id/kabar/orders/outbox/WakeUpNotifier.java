@@ -43,6 +43,8 @@ class WakeUpNotifier {
   private final Thread thread =
       Thread.ofPlatform().daemon().name("wake-up").unstarted(this::notifyUntilClosed);
 
+  private volatile int waitingWriters;
+
   // Accessed by that thread only.
   private @Nullable Connection connection;
   private boolean working = true;
@@ -74,9 +76,15 @@ class WakeUpNotifier {
     timing.committed();
   }
 
-  private static double usageByOthers(HikariDataSource pool) {
+  void setWaitingWriters(int count) {
+    waitingWriters = count;
+  }
+
+  private double usageByOthers(HikariDataSource pool) {
     HikariPoolMXBean started = pool.getHikariPoolMXBean();
-    return started == null ? 0 : (started.getActiveConnections() - 1.0) / pool.getMaximumPoolSize();
+    return started == null
+        ? 0
+        : (started.getActiveConnections() + waitingWriters - 1.0) / pool.getMaximumPoolSize();
   }
 
   @PostConstruct

@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
@@ -54,7 +53,7 @@ class ShopOutboxReader implements SmartLifecycle {
   private final RowErasures erasures;
   private final SecretRows secrets;
   private final ChangeRows changes;
-  private final int workers;
+  private final RowWorkers workers;
   private final LargeRows largeRows = new LargeRows();
   private final OpenCorrections corrections = new OpenCorrections();
   private final DoneRows withPayload = new DoneRows(0);
@@ -82,13 +81,13 @@ class ShopOutboxReader implements SmartLifecycle {
       RowErasures erasures,
       SecretRows secrets,
       ChangeRows changes,
-      @Value("${spring.datasource.hikari.maximum-pool-size:10}") int poolSize) {
+      RowWorkers workers) {
     this.settings = settings;
     this.reports = reports;
     this.erasures = erasures;
     this.secrets = secrets;
     this.changes = changes;
-    this.workers = Math.max(1, poolSize * 7 / 10); // the other connections remain for the API
+    this.workers = workers;
     this.recovery = recovery;
     this.lost = new LostRows(recovery, reports, erasures, changes, settings.retention());
     this.clock = new WaitClock(settings.maxWait());
@@ -215,7 +214,8 @@ class ShopOutboxReader implements SmartLifecycle {
             .collect(Collectors.toSet());
     BatchRun run =
         new BatchRun(reports, recovery, clock, corrections.of(orders, shop, rows), hasAllReports);
-    List<Mark> marks = run.apply(batch.taken(), workers);
+    List<Claim.Sequence> taken = batch.taken();
+    List<Mark> marks = workers.run(taken.size(), rows.areSmall(), count -> run.apply(taken, count));
     lost.recordDone(marks, clock.now());
     unmarkable.addAll(rows.mark(marks, settings.payloadRetention().isPositive()));
     logOutage(run.outage());

@@ -62,6 +62,7 @@ final class WaitingRows {
   private final Set<Long> unnamed = new HashSet<>();
 
   private long loadedBytes;
+  private int rowsRead;
 
   /**
    * @param oneByOne whether each row gets its own statements, so that a failure affects no other
@@ -78,6 +79,7 @@ final class WaitingRows {
     List<Long> known = oneByOne ? List.of() : ids.stream().filter(largeRows::hasId).toList();
     List<Long> others = ids.stream().filter(id -> !known.contains(id)).toList();
     loadedBytes = 0;
+    rowsRead = ids.size();
     List<Row> rows = new ArrayList<>();
     for (List<Long> slice : others.stream().gather(Gatherers.windowFixed(ROWS_PER_READ)).toList()) {
       rows.addAll(read(slice, loadedBytes < BATCH_BYTES ? WHOLE_PAYLOAD : SMALL_PAYLOAD));
@@ -86,7 +88,12 @@ final class WaitingRows {
     return rows.stream().map(row -> row.withOrderNumber(orderNumberOf(row))).toList();
   }
 
-  /** The same for postponed rows, whose order numbers are stored. An order may have thousands. */
+  /** Whether the payloads that came with the last {@link #read(List)} are small on average. */
+  boolean areSmall() {
+    return loadedBytes <= (long) rowsRead * SMALL_PAYLOAD;
+  }
+
+  /** Reads postponed rows, whose order numbers are stored. An order may have thousands. */
   List<Row> readPostponed(List<Long> ids) {
     return read(ids, 0);
   }

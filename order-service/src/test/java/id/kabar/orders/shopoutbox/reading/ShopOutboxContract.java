@@ -1289,6 +1289,7 @@ public abstract class ShopOutboxContract {
               return batch.stream().map(row -> row.payload().get().length).toList();
             });
 
+    assertThat(rows.areSmall()).isFalse();
     assertThat(sizes).hasSize(140).allMatch(size -> size > 120_000);
     Mockito.verify(counted, Mockito.times(15)).sql(ShopOutboxSql.READ);
   }
@@ -1400,7 +1401,7 @@ public abstract class ShopOutboxContract {
     Mockito.doReturn(kabarsTime.toEpochMilli()).when(behind).now();
     reader =
         new ShopOutboxReader(
-            settings(kabar), behind, reports, erasures(kabar), secrets(), changes, 10);
+            settings(kabar), behind, reports, erasures(kabar), secrets(), changes, workers());
 
     drain();
 
@@ -1969,9 +1970,14 @@ public abstract class ShopOutboxContract {
 
   private ShopOutboxReader reader(ShopOutboxSettings settings) {
     ShopOutboxReader replica =
-        new ShopOutboxReader(settings, recovery, reports, erasures(kabar), secrets(), changes, 10);
+        new ShopOutboxReader(
+            settings, recovery, reports, erasures(kabar), secrets(), changes, workers());
     closing(replica::stop);
     return replica;
+  }
+
+  private static RowWorkers workers() {
+    return new RowWorkers(Mockito.mock(), 10);
   }
 
   SecretRows secrets() {
