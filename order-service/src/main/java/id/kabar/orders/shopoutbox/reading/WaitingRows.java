@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -62,7 +63,9 @@ final class WaitingRows {
   private final Set<Long> unnamed = new HashSet<>();
 
   private long loadedBytes;
-  private int rowsRead;
+
+  /** The sizes of the payloads that any worker may take; large rows share one. */
+  private LongSummaryStatistics sizes = new LongSummaryStatistics();
 
   /**
    * @param oneByOne whether each row gets its own statements, so that a failure affects no other
@@ -79,7 +82,7 @@ final class WaitingRows {
     List<Long> known = oneByOne ? List.of() : ids.stream().filter(largeRows::hasId).toList();
     List<Long> others = ids.stream().filter(id -> !known.contains(id)).toList();
     loadedBytes = 0;
-    rowsRead = ids.size();
+    sizes = new LongSummaryStatistics();
     List<Row> rows = new ArrayList<>();
     for (List<Long> slice : others.stream().gather(Gatherers.windowFixed(ROWS_PER_READ)).toList()) {
       rows.addAll(read(slice, loadedBytes < BATCH_BYTES ? WHOLE_PAYLOAD : SMALL_PAYLOAD));
@@ -88,9 +91,9 @@ final class WaitingRows {
     return rows.stream().map(row -> row.withOrderNumber(orderNumberOf(row))).toList();
   }
 
-  /** Whether the payloads that came with the last {@link #read(List)} are small on average. */
+  /** Whether the payloads of the batch are small on average. */
   boolean areSmall() {
-    return loadedBytes <= (long) rowsRead * SMALL_PAYLOAD;
+    return sizes.getAverage() <= SMALL_PAYLOAD;
   }
 
   /** Reads postponed rows, whose order numbers are stored. An order may have thousands. */
@@ -132,6 +135,9 @@ final class WaitingRows {
           boolean whole = start == null || start.length < bytes;
           loadedBytes += start != null && whole ? start.length : 0;
           boolean large = result.getLong("size") > reports.maxBytesWithoutFiles() / LARGE_SHARE;
+          if (!large) {
+            sizes.accept(result.getLong("size"));
+          }
           Row row = row(result, large, whole ? () -> start : () -> payload(id));
           if (bytes > 0 && start != null && start.length == bytes) {
             String orderNumber = orderNumberIn(start, id);
