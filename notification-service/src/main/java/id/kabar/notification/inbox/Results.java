@@ -62,7 +62,10 @@ public class Results {
     metrics.finished();
   }
 
-  /** The same in the commit of a query, whose rows it returns. */
+  /**
+   * The same in the commit of a query, whose rows it returns. The results come first, because a
+   * recovery also locks the inbox before the checkpoint.
+   */
   <T> List<T> markSentAndQuery(
       List<Sent> results, String sql, Map<String, ?> parameters, RowMapper<T> mapper) {
     if (results.isEmpty()) {

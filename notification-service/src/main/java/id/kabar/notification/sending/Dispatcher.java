@@ -121,7 +121,7 @@ class Dispatcher {
     }
   }
 
-  /** A result holds its claim, so results wait only while they take little of the capacity. */
+  /** Results wait only while they take little of the capacity. */
   private Duration untilResultsAreDue() {
     return isRunning() && resultsInCapacity() < Math.max(1, routes.primary().claimLimit() / 4)
         ? writer.untilNextFlush()

@@ -105,7 +105,10 @@ class EmailSender {
     this.unaddressed = meters.counter("notification.unaddressed");
   }
 
-  /** Returns nothing unless the email is a small message that can be composed now. */
+  /**
+   * Uses the wait for a permit. Returns nothing unless the email is a small message that can be
+   * composed now.
+   */
   Optional<Draft> draft(ClaimedEmail email) {
     long startedAt = System.nanoTime();
     var warnings = new RenderWarnings();

@@ -81,7 +81,7 @@ class MayBeSentWriter implements AutoCloseable {
     try {
       List<ClaimedEmail> emails = group.stream().map(Request::email).toList();
       Set<ClaimedEmail> marked =
-          results.flushSent(sent -> claims.markMayBeSent(emails, provider, sent));
+          results.flushWith(sent -> claims.markMayBeSent(emails, provider, sent));
       group.forEach(each -> each.marked().complete(marked.contains(each.email())));
     } catch (RuntimeException e) {
       group.forEach(each -> each.marked().completeExceptionally(e));

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -27,6 +28,9 @@ class ResultWriter {
 
   private final Results results;
   private final WritePace pace = new WritePace(System::nanoTime);
+
+  /** Fair, so that consecutive marks do not hold up the send loop. */
+  private final ReentrantLock writing = new ReentrantLock(true);
 
   /** A result leaves only after its commit. */
   private final Queue<Result> queued = new LinkedBlockingQueue<>();
@@ -63,24 +67,41 @@ class ResultWriter {
   }
 
   /** Writes all queued results. */
-  synchronized void flush() {
-    pace.onWrite();
-    write(queued);
+  void flush() {
+    writing.lock();
+    try {
+      if (!queued.isEmpty()) {
+        pace.onWrite();
+        write(queued);
+      }
+    } finally {
+      writing.unlock();
+    }
   }
 
-  /** Waits for a flush in progress, and passes the remaining acceptances to another commit. */
-  synchronized <T> T flushSent(Function<List<Sent>, T> commit) {
-    List<Sent> sent = ofType(queued, Sent.class);
-    T result = commit.apply(sent);
-    sent.forEach(queued::remove);
-    if (queued.stream().allMatch(Sent.class::isInstance)) { // any other result needs a flush
-      pace.onWrite();
+  /** The same, but the acceptances are passed to another statement's commit. */
+  <T> T flushWith(Function<List<Sent>, T> commit) {
+    writing.lock();
+    try {
+      writeUnsent(queued);
+      List<Sent> sent = ofType(queued, Sent.class);
+      T result = commit.apply(sent);
+      if (!sent.isEmpty()) {
+        pace.onWrite();
+        sent.forEach(queued::remove);
+      }
+      return result;
+    } finally {
+      writing.unlock();
     }
-    return result;
   }
 
   private void write(Collection<Result> unwritten) {
     write(unwritten, Sent.class, results::markSent);
+    writeUnsent(unwritten);
+  }
+
+  private void writeUnsent(Collection<Result> unwritten) {
     write(unwritten, Erased.class, results::markErased);
     write(unwritten, Retry.class, results::retryLater);
     write(unwritten, Failed.class, results::deadLetter);

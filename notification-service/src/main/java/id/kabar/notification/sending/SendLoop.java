@@ -16,7 +16,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 
-/** The one thread that writes results, claims due emails, and expires those past the hold. */
+/** The thread that flushes results, claims due emails, and expires those past the hold. */
 @Component
 public class SendLoop implements SmartLifecycle {
 

@@ -8,12 +8,12 @@ import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** Corrections and erasures survive a restore of either database. */
 @Tag("slow")
@@ -111,18 +112,18 @@ class CorrectedOrdersIT {
   }
 
   @Test
-  void refreshAheadReceivesTheList() {
+  void refreshAheadReceivesTheListBeforeItIsStale() {
     var unchanged = ORDER_SERVICE.stubFor(get(anyUrl()).willReturn(list("")));
     CorrectedOrders instance = startInstance();
     assertThat(instance.isErased(erased, null)).isFalse();
     ORDER_SERVICE.removeStub(unchanged);
 
-    await()
-        .untilAsserted(
-            () -> {
-              instance.refreshAhead();
-              assertThat(instance.isErased(erased, null)).isTrue();
-            });
+    ReflectionTestUtils.setField(
+        instance, "refreshAt", System.nanoTime() + Duration.ofMillis(99).toNanos());
+
+    instance.refreshAhead();
+
+    assertThat(instance.isErased(erased, null)).isTrue();
   }
 
   @Test

@@ -29,7 +29,7 @@ class ResultWriterTest {
 
     assertThatThrownBy(
             () ->
-                writer.flushSent(
+                writer.flushWith(
                     _ -> {
                       throw new IllegalStateException("down");
                     }))
@@ -40,18 +40,19 @@ class ResultWriterTest {
   }
 
   @Test
-  void sharedCommitsDoNotPostponeOtherResults() {
+  void otherResultsAreWrittenBeforeTheSharedCommit() {
     var erased = new Erased(GivenEmails.claimed(0, null));
+    writer.queue(sent);
     writer.queue(erased);
 
-    for (int commit = 0; commit < 100; commit++) {
-      writer.queue(sent);
-      assertThat(flushSent()).containsExactly(sent);
-    }
+    List<Sent> shared =
+        writer.flushWith(
+            passed -> {
+              verify(results).markErased(List.of(erased));
+              return passed;
+            });
 
-    assertThat(writer.untilNextFlush()).isZero();
-    writer.flush();
-    verify(results).markErased(List.of(erased));
+    assertThat(shared).containsExactly(sent);
     verifyNoMoreInteractions(results);
   }
 
@@ -77,6 +78,6 @@ class ResultWriterTest {
   }
 
   private List<Sent> flushSent() {
-    return writer.flushSent(passed -> passed);
+    return writer.flushWith(passed -> passed);
   }
 }

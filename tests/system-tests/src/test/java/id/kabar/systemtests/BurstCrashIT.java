@@ -21,7 +21,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 @OnlyInProof(
     name = "scenarios",
-    coveredBy = {"NotificationCrashIT", "MayBeSentWriterTest", "DispatcherTest"})
+    coveredBy = {
+      "NotificationCrashIT",
+      "MayBeSentWriterTest",
+      "DispatcherTest",
+      "ResultWriterTest"
+    })
 class BurstCrashIT {
 
   private static final int EMAILS = 120;

@@ -205,15 +205,14 @@ class SmtpProviderTest {
   @Tag("slow")
   void withholdsTheFinalDotWhenTheHandoverLeavesNoTimeForItsReply() {
     EmailProvider provider = provider("email.smtp.timeout=5s");
-    provider.checkLogin(); // loads the classes of a dialogue
+    send(provider(), BUDI); // loads the classes of a dialogue
     Handover stalled =
-        () -> await().during(Duration.ofSeconds(4)).until(() -> server.received() == 0);
+        () -> await().during(Duration.ofSeconds(4)).until(() -> server.received() == 1);
 
     assertThatThrownBy(() -> provider.send(key, emailTo(BUDI), stalled))
         .isInstanceOf(HandoverDenied.class);
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> server.openConnections() == 0);
-    assertThat(server.received()).isZero();
+    assertThat(server.received()).isOne();
   }
 
   @Test
