@@ -42,7 +42,7 @@ final class Claim {
   /**
    * @param backlog whether more new rows wait than a batch holds
    */
-  record Batch(List<Sequence> sequences, boolean backlog) {
+  record Batch(List<Sequence> sequences, boolean backlog, boolean smallRows) {
 
     List<Long> untaken() {
       return sequences.stream()
@@ -87,25 +87,30 @@ final class Claim {
               .list();
       boolean backlog = due.size() > BATCH_SIZE && due.get(BATCH_SIZE).isNew();
       int end = due.size() < limit ? due.size() : limit - 1;
-      for (int from = 0; from < end; from += BATCH_SIZE) {
-        int to = Math.min(from + BATCH_SIZE, end);
+      int from = 0;
+      while (from < end) {
+        List<Long> ids =
+            due.subList(from, Math.min(from + BATCH_SIZE, end)).stream().map(Due::id).toList();
+        lock(ids);
+        WaitingRows.Page page = rows.readPage(ids);
+        int to = from + page.idsRead();
         long firstUnread =
             to < due.size() && due.get(to).isNew() ? due.get(to).id() : Long.MAX_VALUE;
         List<Sequence> sequences =
-            claim(due.subList(from, to).stream().map(Due::id).toList(), firstUnread);
+            sequencesOf(page.rows(), ids.subList(0, page.idsRead()), firstUnread);
         if (!sequences.isEmpty()) {
-          return new Batch(sequences, backlog);
+          return new Batch(sequences, backlog || firstUnread < Long.MAX_VALUE, page.small());
         }
+        from = to;
       }
       if (due.size() < limit) {
-        return new Batch(List.of(), backlog);
+        return new Batch(List.of(), backlog, true);
       }
     }
   }
 
-  private List<Sequence> claim(List<Long> ids, long firstUnread) {
-    lock(ids);
-    List<Row> candidates = new ArrayList<>(rows.read(ids));
+  private List<Sequence> sequencesOf(List<Row> read, List<Long> ids, long firstUnread) {
+    List<Row> candidates = new ArrayList<>(read);
     List<Long> postponed =
         postponedRowsOf(candidates, firstUnread).stream().filter(id -> !ids.contains(id)).toList();
     lock(postponed);

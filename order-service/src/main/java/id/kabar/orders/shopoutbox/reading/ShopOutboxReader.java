@@ -215,7 +215,8 @@ class ShopOutboxReader implements SmartLifecycle {
     BatchRun run =
         new BatchRun(reports, recovery, clock, corrections.of(orders, shop, rows), hasAllReports);
     List<Claim.Sequence> taken = batch.taken();
-    List<Mark> marks = workers.run(taken.size(), rows.areSmall(), count -> run.apply(taken, count));
+    List<Mark> marks =
+        workers.run(taken.size(), batch.smallRows(), count -> run.apply(taken, count));
     lost.recordDone(marks, clock.now());
     unmarkable.addAll(rows.mark(marks, settings.payloadRetention().isPositive()));
     logOutage(run.outage());

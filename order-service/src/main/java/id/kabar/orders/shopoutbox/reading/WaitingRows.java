@@ -21,7 +21,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,10 +40,8 @@ final class WaitingRows {
   /** A payload below this size comes with its row. A larger one is loaded when it is applied. */
   private static final int WHOLE_PAYLOAD = 128 * 1024;
 
-  /**
-   * Bounds the memory of a batch: after so many bytes, only small payloads come with their rows.
-   */
-  private static final int BATCH_BYTES = 12 * 1024 * 1024;
+  /** A batch ends after so many bytes, which bounds its memory and the wait of its first row. */
+  private static final int BATCH_BYTES = 3 * 1024 * 1024;
 
   private static final int SMALL_PAYLOAD = 16 * 1024;
 
@@ -53,6 +50,14 @@ final class WaitingRows {
 
   /** Each worker builds a tree, and so takes only rows up to this fraction of the body limit. */
   private static final int LARGE_SHARE = 4;
+
+  /**
+   * The rows that fit into a batch.
+   *
+   * @param idsRead how many of the first ids they cover
+   * @param small whether their payloads are small on average
+   */
+  record Page(List<Row> rows, int idsRead, boolean small) {}
 
   private final ShopConnection shop;
   private final Reports reports;
@@ -79,21 +84,29 @@ final class WaitingRows {
 
   /** Those of the rows that still wait, with the order numbers that their payloads name. */
   List<Row> read(List<Long> ids) {
-    List<Long> known = oneByOne ? List.of() : ids.stream().filter(largeRows::hasId).toList();
-    List<Long> others = ids.stream().filter(id -> !known.contains(id)).toList();
+    return readWithOrderNumbers(ids, SMALL_PAYLOAD);
+  }
+
+  /** The same for a batch, whose payloads come with their rows. */
+  Page readPage(List<Long> ids) {
     loadedBytes = 0;
     sizes = new LongSummaryStatistics();
     List<Row> rows = new ArrayList<>();
-    for (List<Long> slice : others.stream().gather(Gatherers.windowFixed(ROWS_PER_READ)).toList()) {
-      rows.addAll(read(slice, loadedBytes < BATCH_BYTES ? WHOLE_PAYLOAD : SMALL_PAYLOAD));
+    int count = 0;
+    while (count < ids.size() && loadedBytes < BATCH_BYTES) {
+      List<Long> slice = ids.subList(count, Math.min(count + ROWS_PER_READ, ids.size()));
+      rows.addAll(readWithOrderNumbers(slice, WHOLE_PAYLOAD));
+      count += slice.size();
     }
-    rows.addAll(ShopConnection.inSlices(known, this::queryLarge));
-    return rows.stream().map(row -> row.withOrderNumber(orderNumberOf(row))).toList();
+    return new Page(rows, count, sizes.getAverage() <= SMALL_PAYLOAD);
   }
 
-  /** Whether the payloads of the batch are small on average. */
-  boolean areSmall() {
-    return sizes.getAverage() <= SMALL_PAYLOAD;
+  private List<Row> readWithOrderNumbers(List<Long> ids, int bytes) {
+    List<Long> known = oneByOne ? List.of() : ids.stream().filter(largeRows::hasId).toList();
+    List<Long> others = ids.stream().filter(id -> !known.contains(id)).toList();
+    List<Row> rows = new ArrayList<>(read(others, bytes));
+    rows.addAll(ShopConnection.inSlices(known, this::queryLarge));
+    return rows.stream().map(row -> row.withOrderNumber(orderNumberOf(row))).toList();
   }
 
   /** Reads postponed rows, whose order numbers are stored. An order may have thousands. */

@@ -50,6 +50,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -1274,24 +1275,23 @@ public abstract class ShopOutboxContract {
 
   @Test
   @Tag("slow")
-  void payloadsBeyondTheBudgetOfABatchAreLoadedWhenTheyAreNeeded() {
-    for (int i = 0; i < 2; i++) { // one statement would exceed MariaDB's packet size
-      insertMany(70, "email", "alone", STANDALONE_EMAIL + " ".repeat(120_000));
-    }
-    ShopConnection counted = Mockito.spy(connection);
-    var rows = new WaitingRows(counted, realReports, new LargeRows(), false);
+  void batchOfMessagesEndsAtItsByteBudgetAndGetsFewerWorkers() {
+    insertMany(60, "email", "alone", STANDALONE_EMAIL + " ".repeat(100_000));
+    acceptWithoutApplying();
+    RowWorkers workers = Mockito.spy(workers());
+    reader =
+        new ShopOutboxReader(
+            settings(kabar), recovery, reports, erasures(kabar), secrets(), changes, workers);
 
-    List<Integer> sizes =
-        connection.inTransaction(
-            now -> {
-              List<Row> batch = rows.read(connection.dueIds(now, Claim.BATCH_SIZE));
-              Mockito.clearInvocations(counted);
-              return batch.stream().map(row -> row.payload().get().length).toList();
-            });
+    drain();
+    insert("payment", "A", PAID);
+    drain();
 
-    assertThat(rows.areSmall()).isFalse();
-    assertThat(sizes).hasSize(140).allMatch(size -> size > 120_000);
-    Mockito.verify(counted, Mockito.times(15)).sql(ShopOutboxSql.READ);
+    assertThat(column("status")).hasSize(61).containsOnly("done");
+    assertThat(Mockito.mockingDetails(workers).getInvocations())
+        .map(run -> Arrays.asList(run.getArguments()).subList(0, 2))
+        .as("the sequences of each batch, and whether its rows are small")
+        .containsExactly(List.of(50, false), List.of(10, false), List.of(1, true));
   }
 
   @Test
