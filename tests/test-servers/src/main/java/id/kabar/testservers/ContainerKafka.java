@@ -43,6 +43,7 @@ final class ContainerKafka extends TestKafka {
   static void awaitBroker(Admin admin, Duration atMost) {
     await("the Kafka container responds")
         .atMost(atMost)
+        .pollInSameThread() // closing a client with an abandoned call can take 20 minutes
         .ignoreExceptions() // a call that nobody answers ends sooner
         .until(() -> !admin.describeCluster().nodes().get().isEmpty());
   }

@@ -32,6 +32,8 @@ class ContainerKafkaTest {
 
       assertThatThrownBy(() -> ContainerKafka.awaitBroker(admin, Duration.ofSeconds(1)))
           .isInstanceOf(ConditionTimeoutException.class);
+
+      admin.close(Duration.ZERO); // without waiting for the silent server
     }
   }
 }
