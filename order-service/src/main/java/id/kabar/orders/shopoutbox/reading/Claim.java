@@ -41,6 +41,7 @@ final class Claim {
 
   /**
    * @param backlog whether more new rows wait than a batch holds
+   * @param smallRows whether its payloads are small on average
    */
   record Batch(List<Sequence> sequences, boolean backlog, boolean smallRows) {
 
@@ -58,6 +59,7 @@ final class Claim {
     }
   }
 
+  /** A lost row counts as new, so that no postponed row overtakes it. */
   private record Due(long id, boolean isNew) {}
 
   private final ShopConnection shop;

@@ -32,7 +32,7 @@ public final class ShopOutboxSql {
   /** There is no cursor, so a row that commits late is found by the next poll. */
   public static final String DUE =
       """
-      select id, due_ms = 0 as is_new
+      select id, due_ms <= 0 as is_new
       from kabar_outbox
       where status = 'waiting' and due_ms <= :now
       order by due_ms, id

@@ -1261,6 +1261,22 @@ public abstract class ShopOutboxContract {
   }
 
   @Test
+  @Tag("slow")
+  void postponedRowFollowsTheLostRowsOfItsOrderAcrossBatches() {
+    insert("payment", "A", PAID);
+    insertMany(49, "email", "alone", STANDALONE_EMAIL + " ".repeat(100_000));
+    insert("refund", "A", REFUND);
+    insert("refund", "A", REFUND);
+    interceptor = id -> id == 52 ? new Outcome.Early("early") : new Outcome.Accepted(List.of());
+    drainAndLoseTheServer();
+
+    acceptWithoutApplying();
+    drain();
+
+    assertThat(accepted).containsSubsequence(1L, 51L, 52L);
+  }
+
+  @Test
   void batchIsReadOnce() {
     insert("payment", "A", PAID);
     insert("email", "alone", STANDALONE_EMAIL + " ".repeat(50_000));
@@ -1478,8 +1494,12 @@ public abstract class ShopOutboxContract {
 
   /** The waiting rows become done, and the running reader finds a database that lacks them. */
   private void drainOnAServerThatIsLost() {
-    api.sql().execute("create table applied_backup as table applied_row");
     acceptWithoutApplying();
+    drainAndLoseTheServer();
+  }
+
+  private void drainAndLoseTheServer() {
+    api.sql().execute("create table applied_backup as table applied_row");
     drain();
     interceptor = _ -> null;
     accepted.clear();
