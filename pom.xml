@@ -58,6 +58,7 @@
 		<excludedGroups>slow</excludedGroups>
 		<kabar.test-servers>embedded</kabar.test-servers>
 		<kabar.quick-tier>true</kabar.quick-tier>
+		<test.timeout>10 m</test.timeout> <!-- a test that hangs is interrupted, and fails -->
 		<kabar.aot>false</kabar.aot>
 		<!-- True for a service: `java -jar` finds its libraries in the folder lib beside it -->
 		<kabar.executable>false</kabar.executable>
@@ -451,6 +452,7 @@
 						<systemPropertyVariables>
 							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
 							<kabar.quick-tier>${kabar.quick-tier}</kabar.quick-tier>
+							<junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
 						</systemPropertyVariables>
 					</configuration>
 				</plugin>
@@ -463,6 +465,7 @@
 						<systemPropertyVariables>
 							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
 							<kabar.quick-tier>${kabar.quick-tier}</kabar.quick-tier>
+							<junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
 							<!-- A failed test keeps its folder, which may hold the log that the failure names -->
 							<junit.jupiter.tempdir.cleanup.mode.default>on_success</junit.jupiter.tempdir.cleanup.mode.default>
 						</systemPropertyVariables>
@@ -617,6 +620,7 @@
 				<excludedGroups/>
 				<kabar.test-servers/> <!-- containers if Docker is available -->
 				<kabar.quick-tier>false</kabar.quick-tier>
+				<test.timeout>1 d</test.timeout>
 				<test.processes>${slow-test.processes}</test.processes>
 				<kabar.aot>true</kabar.aot> <!-- the slow system tests start each service dozens of times: see StartupTraining -->
 			</properties>
@@ -633,6 +637,7 @@
 				<excludedGroups/>
 				<kabar.test-servers/> <!-- containers if Docker is available -->
 				<kabar.quick-tier>false</kabar.quick-tier>
+				<test.timeout>1 d</test.timeout>
 				<test.processes>${slow-test.processes}</test.processes>
 			</properties>
 		</profile>

@@ -66,6 +66,7 @@ public abstract sealed class TestKafka permits EmbeddedKafka, ContainerKafka {
       await("topic " + name + " has its leaders")
           .atMost(PATIENCE)
           .pollDelay(Duration.ZERO)
+          .pollInSameThread() // leaves no call pending when the client is closed
           .pollInterval(Duration.ofMillis(20))
           .until(() -> hasLeaders(admin, name));
     }
