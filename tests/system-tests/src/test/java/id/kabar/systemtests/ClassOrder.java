@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Keeps the classes of {@link RunningKabar} together, because an unused stack still polls, and
  * among them those that connect a shop, which saves starts of order-service. One of JUnit's threads
- * takes classes from the end of the list, and the others from its beginning.
+ * takes classes from the end of the list, and the other from its beginning.
  */
 final class ClassOrder implements ClassOrderer {
 
