@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a class that gets its stack with or without order-service, because {@link ConnectedShop}
- * starts it anew in each test.
+ * starts it again in each test.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
