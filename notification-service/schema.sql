@@ -801,8 +801,22 @@ begin
 end $$;
 
 CREATE FUNCTION public.requested_email_id(payload bytea) RETURNS uuid
-    LANGUAGE sql IMMUTABLE
-    RETURN CASE WHEN (POSITION(('\x22656d61696c496422'::bytea) IN (SUBSTRING(payload FROM 1 FOR 256))) > 0) THEN ("substring"(encode(SUBSTRING(payload FROM 1 FOR 256), 'escape'::text), '"emailId": ?"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"'::text))::uuid ELSE NULL::uuid END;
+    LANGUAGE plpgsql IMMUTABLE STRICT
+    AS $$
+declare
+    start constant bytea := substring(payload for 256);
+    place constant integer := position('"emailId"' in start);
+    value text;
+begin
+    if place = 0 then
+        return null;
+    end if;
+    value := encode(substring(start from place + 9 for 39), 'escape');
+    if translate(value, '123456789abcdef', '000000000000000') = ':"00000000-0000-0000-0000-000000000000"' then
+        return substring(value from 3 for 36)::uuid;
+    end if;
+    return substring(encode(start, 'escape') from '"emailId": ?"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"')::uuid;
+end $$;
 
 CREATE FUNCTION public.resolve_dead_letters(events uuid[]) RETURNS integer
     LANGUAGE plpgsql
