@@ -161,6 +161,16 @@ begin
 	return null;
 end $$;
 
+CREATE FUNCTION public.lock_email_key(its_kind text, its_key text, OUT namespace uuid, OUT taken boolean) RETURNS record
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform pg_advisory_xact_lock(hashtextextended('email ' || its_kind || ' ' || its_key, 0));
+    select id, exists (select from email_request where kind = its_kind and key = its_key)
+    into namespace, taken
+    from event_id_namespace;
+end $$;
+
 -- Requested emails. A row stays permanently, because its kind and key make the request idempotent.
 CREATE TABLE public.email_request (
     id uuid NOT NULL,

@@ -19,11 +19,19 @@ import org.springframework.transaction.annotation.Transactional;
 /** The stored emails. */
 interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource {
 
+  /**
+   * The result of {@link #lockKey}.
+   *
+   * @param namespace from which ids are derived
+   * @param taken whether an email has this kind and key
+   */
+  record LockedKey(UUID namespace, boolean taken) {}
+
   EmailRequest save(EmailRequest email);
 
-  /** Serializes the transactions that may create this email, and returns the namespace of ids. */
+  /** Serializes the transactions that may create this email. */
   @NativeQuery(EmailSql.LOCK_KEY)
-  UUID lockKey(String kind, String key);
+  LockedKey lockKey(String kind, String key);
 
   Optional<EmailRequest> findByKindAndKey(String kind, String key);
 

@@ -5,12 +5,7 @@ import id.kabar.orders.customer.CustomerSql;
 /** The statements of {@link EmailRequests} and {@link DataExpiry}. */
 final class EmailSql {
 
-  // A unique violation would abort the transaction, which may still have to store its response.
-  static final String LOCK_KEY =
-      """
-      select id
-      from event_id_namespace, pg_advisory_xact_lock(hashtextextended('email ' || :kind || ' ' || :key, 0))
-      """;
+  static final String LOCK_KEY = "select namespace, taken from lock_email_key(:kind, :key)";
 
   static final String NEWEST_TO =
       """

@@ -27,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -104,10 +105,12 @@ class RequestedEmails {
 
   /** The response lists the given repairs before its own warnings. */
   Recorded<AcceptedEmail> request(SendEmail request, Origin origin, List<InvalidField> repairs) {
-    UUID namespace = emails.lockKey(request.kindName(), request.key());
+    EmailRequests.LockedKey key = emails.lockKey(request.kindName(), request.key());
+    UUID namespace = key.namespace();
     List<InvalidField> warnings = new ArrayList<>(repairs);
-    return emails
-        .findByKindAndKey(request.kindName(), request.key())
+    Optional<EmailRequest> stored =
+        key.taken() ? emails.findByKindAndKey(request.kindName(), request.key()) : Optional.empty();
+    return stored
         .map(earlier -> repeat(earlier, request, namespace, warnings))
         .orElseGet(() -> new Recorded<>(create(request, origin, namespace, warnings), true));
   }
