@@ -12,6 +12,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -123,6 +124,16 @@ class AttachmentController {
       IntFunction<Permits> permitsBySize,
       HttpServletResponse response)
       throws IOException {
+    messages.acquire();
+    try {
+      Optional<byte[]> content = attachments.shortMessage(eventId, form);
+      if (content.isPresent()) {
+        write(ifPermitted(eventId, content.get()), form.contentType, response);
+        return;
+      }
+    } finally {
+      messages.release();
+    }
     serve(
         eventId,
         form.position,
@@ -157,13 +168,18 @@ class AttachmentController {
       // Complete before the response starts, so that a failure cannot look like part of the file.
       byte[] content =
           attachments.content(eventId, position, size).orElseThrow(() -> gone(file.get()));
-      response.setContentType(type);
-      response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
-      response.setContentLength(content.length);
-      response.getOutputStream().write(content);
+      write(content, type, response);
     } finally {
       permits.release();
     }
+  }
+
+  private static void write(byte[] content, String type, HttpServletResponse response)
+      throws IOException {
+    response.setContentType(type);
+    response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
+    response.setContentLength(content.length);
+    response.getOutputStream().write(content);
   }
 
   /** Checks after the read, or an email that commits in between would pass. */

@@ -27,18 +27,20 @@ public final class AttachmentSql {
 
   static final String SUMMARY =
       """
-      select count(*) filter (where position < :message) as count,
-             coalesce(sum(size) filter (where position < :message), 0) as bytes,
-             max(case when content is null then 0 else size end) filter (where position >= :message) as message_bytes,
-             bool_or(position = :mime) is true as mime,
-             max(content_id) filter (where position = :mime) as message_id,
-             bool_or(bulk) is true as bulk
+      select position, size, content is not null as available, content_id, bulk
       from attachment
       where event_id = :eventId
       """;
 
   static final String ARE_SECRET =
       "select exists (select from email_request where event_id = ? and (secret or private))";
+
+  static final String WHOLE =
+      """
+      select content
+      from attachment
+      where event_id = :eventId and position = :position and content is not null and size <= :length
+      """;
 
   static final String PART =
       """

@@ -4,6 +4,7 @@ import id.kabar.orders.outbox.Outbox;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.sql.Types;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -31,14 +32,17 @@ public class Attachments {
   /** A file is read in parts, because the driver needs three times the size of a value. */
   private static final int PART_BYTES = 512 * 1024;
 
-  /** {@code messageBytes} is null without a message, and 0 once it has expired or was erased. */
+  /** What an event says about one of its files, or about its message. */
   private record Summary(
-      int count,
-      int bytes,
-      @Nullable Integer messageBytes,
-      boolean mime,
-      @Nullable String messageId,
-      boolean bulk) {}
+      int position, int size, boolean available, @Nullable String contentId, boolean bulk) {
+    boolean isMessage() {
+      return position >= AttachmentSql.MESSAGE;
+    }
+
+    MessageForm form() {
+      return position == AttachmentSql.MIME ? MessageForm.MIME : MessageForm.FIELDS;
+    }
+  }
 
   /** {@code available} is false once the message has expired or was erased. */
   public record StoredMessage(MessageForm form, boolean available) {}
@@ -60,18 +64,18 @@ public class Attachments {
     if (attachments == null) {
       return event;
     }
-    int position = 0;
+    List<Summary> stored = new ArrayList<>();
     for (NewAttachment file : attachments.files()) {
-      store(event, position++, file, false);
+      stored.add(store(event, stored.size(), file, false));
     }
     NewAttachments.Message message = attachments.message();
     if (message != null) {
-      store(event, message.form().position, message.asFile(), message.bulk());
+      stored.add(store(event, message.form().position, message.asFile(), message.bulk()));
     }
-    return withSummary(event);
+    return withSummary(event, stored);
   }
 
-  private void store(Outbox.Event event, int position, NewAttachment file, boolean bulk) {
+  private Summary store(Outbox.Event event, int position, NewAttachment file, boolean bulk) {
     int size = file.content().length;
     jdbc.sql(AttachmentSql.STORE)
         .param("eventId", event.id())
@@ -87,6 +91,7 @@ public class Attachments {
             new SqlBinaryValue(new ByteArrayInputStream(file.content()), size),
             Types.BINARY)
         .update();
+    return new Summary(position, size, true, file.contentId(), bulk);
   }
 
   /**
@@ -94,7 +99,11 @@ public class Attachments {
    * messageBytes, mime, messageId and bulk as they apply to its message.
    */
   public Outbox.Event withSummary(Outbox.Event event) {
-    JsonNode summary = withSummary(event.id(), JsonNodeFactory.instance.objectNode());
+    return withSummary(event, summaries(event.id()));
+  }
+
+  private static Outbox.Event withSummary(Outbox.Event event, List<Summary> stored) {
+    JsonNode summary = fieldsOf(stored);
     if (summary.isEmpty()) {
       return event;
     }
@@ -111,29 +120,30 @@ public class Attachments {
 
   /** The same for a payload, which is changed and returned. */
   public JsonNode withSummary(UUID eventId, ObjectNode payload) {
-    Summary stored = summary(eventId);
-    if (stored.count() > 0) {
-      payload.put("attachmentCount", stored.count()).put("attachmentBytes", stored.bytes());
-    }
-    if (stored.messageBytes() != null) {
-      payload.put("messageBytes", stored.messageBytes());
-    }
-    if (stored.mime()) {
-      payload.put("mime", true);
-    }
-    if (stored.messageId() != null) {
-      payload.put("messageId", stored.messageId());
-    }
-    return stored.bulk() ? payload.put("bulk", true) : payload;
+    return payload.setAll(fieldsOf(summaries(eventId)));
   }
 
-  private Summary summary(UUID eventId) {
-    return jdbc.sql(AttachmentSql.SUMMARY)
-        .param("eventId", eventId)
-        .param("message", AttachmentSql.MESSAGE)
-        .param("mime", AttachmentSql.MIME)
-        .query(Summary.class)
-        .single();
+  private static ObjectNode fieldsOf(List<Summary> stored) {
+    ObjectNode fields = JsonNodeFactory.instance.objectNode();
+    List<Summary> files = stored.stream().filter(it -> !it.isMessage()).toList();
+    if (!files.isEmpty()) {
+      fields.put("attachmentCount", files.size());
+      fields.put("attachmentBytes", files.stream().mapToInt(Summary::size).sum());
+    }
+    Summary message = stored.stream().filter(Summary::isMessage).findAny().orElse(null);
+    if (message == null) {
+      return fields;
+    }
+    fields.put("messageBytes", message.available() ? message.size() : 0);
+    if (message.form() == MessageForm.MIME) {
+      fields.put("mime", true);
+      Optional.ofNullable(message.contentId()).ifPresent(id -> fields.put("messageId", id));
+    }
+    return message.bulk() ? fields.put("bulk", true) : fields;
+  }
+
+  private List<Summary> summaries(UUID eventId) {
+    return jdbc.sql(AttachmentSql.SUMMARY).param("eventId", eventId).query(Summary.class).list();
   }
 
   /** The files of an event, in the order of its request. */
@@ -143,10 +153,10 @@ public class Attachments {
 
   /** What is recorded about the content of a message. */
   public Optional<StoredMessage> messageOf(UUID eventId) {
-    Summary stored = summary(eventId);
-    MessageForm form = stored.mime() ? MessageForm.MIME : MessageForm.FIELDS;
-    return Optional.ofNullable(stored.messageBytes())
-        .map(bytes -> new StoredMessage(form, bytes > 0));
+    return summaries(eventId).stream()
+        .filter(Summary::isMessage)
+        .findAny()
+        .map(message -> new StoredMessage(message.form(), message.available()));
   }
 
   Optional<AttachmentView> rowOf(UUID eventId, MessageForm form) {
@@ -188,6 +198,16 @@ public class Attachments {
 
   boolean areSecret(UUID eventId) {
     return jdbc.sql(AttachmentSql.ARE_SECRET).param(eventId).query(Boolean.class).single();
+  }
+
+  /** Returns a message that is available and that one statement can read. */
+  Optional<byte[]> shortMessage(UUID eventId, MessageForm form) {
+    return jdbc.sql(AttachmentSql.WHOLE)
+        .param("eventId", eventId)
+        .param("position", form.position)
+        .param("length", PART_BYTES)
+        .query((row, _) -> row.getBytes(1))
+        .optional();
   }
 
   /** Returns nothing once the file has expired or was erased. */
