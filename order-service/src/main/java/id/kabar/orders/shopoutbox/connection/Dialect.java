@@ -1,12 +1,18 @@
 package id.kabar.orders.shopoutbox.connection;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.support.database.SqlFile;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /** All that differs between the supported databases. */
 enum Dialect {
@@ -99,10 +105,34 @@ enum Dialect {
     return expand(this == POSTGRESQL ? String.join(";", "begin", begin, query, "commit") : query);
   }
 
+  /**
+   * The parameters of an update of {@code EACH_ID}. PostgreSQL plans each statement anew, so rows
+   * with equal values share one. A null loses its type. InnoDB might lock other rows for a list of
+   * ids.
+   */
+  List<MapSqlParameterSource> merge(List<MapSqlParameterSource> rows) {
+    if (this != POSTGRESQL) {
+      return rows;
+    }
+    Map<Map<String, ?>, List<Object>> ids = new LinkedHashMap<>();
+    for (MapSqlParameterSource row : rows) {
+      var values = new HashMap<>(row.getValues());
+      Object id = requireNonNull(values.remove("id"));
+      ids.computeIfAbsent(values, _ -> new ArrayList<>()).add(id);
+    }
+    return ids.entrySet().stream()
+        .map(
+            it ->
+                new MapSqlParameterSource(it.getKey())
+                    .addValue("id", it.getValue().toArray(Long[]::new)))
+        .toList();
+  }
+
   /** Expands the macros of {@link ShopOutboxSql}. */
   String expand(String statement) {
     return statement
         .replace("NOW", now)
+        .replace("EACH_ID", this == POSTGRESQL ? "any(:id)" : ":id")
         .replace("STORES_UTF8", this == POSTGRESQL ? "(getdatabaseencoding() = 'UTF8')" : "false")
         .replaceAll("EPOCH_MS\\[(.*?)]", epochMillis)
         .replaceAll("ASCII\\[(.*?)]", ascii)

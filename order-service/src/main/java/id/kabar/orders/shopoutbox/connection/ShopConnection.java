@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -125,6 +126,11 @@ public final class ShopConnection implements AutoCloseable {
   public int[] batch(String statement, List<? extends SqlParameterSource> parameters) {
     return jdbc.batchUpdate(
         dialect.expand(statement), parameters.toArray(SqlParameterSource[]::new));
+  }
+
+  /** The same for a statement that updates {@code EACH_ID}. */
+  public int[] updateRows(String statement, List<MapSqlParameterSource> rows) {
+    return batch(statement, dialect.merge(rows));
   }
 
   /** Locks the rows that no other transaction holds, and returns their ids. */

@@ -4,9 +4,10 @@ import id.kabar.orders.recovery.ChangeType;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.DataClassRowMapper;
 
 /** A cursor over the done rows, by the time of their completion. */
 public final class DoneRows {
@@ -46,8 +47,21 @@ public final class DoneRows {
         .param("id", id)
         .param("until", until)
         .param("limit", PAGE_SIZE)
-        .query(new DataClassRowMapper<>(Done.class))
+        .query((row, _) -> done(row))
         .list();
+  }
+
+  /** Spring's mappers catch an exception for each column with an underscore, in each row. */
+  private static Done done(ResultSet row) throws SQLException {
+    return new Done(
+        row.getLong("id"),
+        row.getLong("due_ms"),
+        row.getLong("created_ms"),
+        row.getString("type"),
+        row.getString("order_number"),
+        row.getBoolean("recorded"),
+        row.getBoolean("has_payload"),
+        row.getString("change_id"));
   }
 
   /** Returns whether more rows may follow. */

@@ -4,8 +4,8 @@ import id.kabar.orders.recovery.RowOutcomeSql;
 
 /**
  * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code STORES_UTF8},
- * {@code EPOCH_MS[time]}, and two macros that return bytes: {@code UTF8[text]}, and {@code
- * ASCII[text]}, which never fails but may garble other characters.
+ * {@code EACH_ID}, {@code EPOCH_MS[time]}, and two macros that return bytes: {@code UTF8[text]},
+ * and {@code ASCII[text]}, which never fails but may garble other characters.
  *
  * <p>Rows are locked and written by primary key only. InnoDB would otherwise keep locks on entries
  * of the secondary index whose rows it skipped, and replicas would deadlock.
@@ -113,10 +113,11 @@ public final class ShopOutboxSql {
       set status = :status, error = :error, warnings = :warnings, order_number = :orderNumber,
           processed_at = NOW, due_ms = :due, waited_ms = :waited,
           payload = case when :status <> 'done' or :keepPayload then payload end
-      where id = :id
+      where id = EACH_ID
       """;
 
-  public static final String TAKE = "update kabar_outbox set warnings = :warnings where id = :id";
+  public static final String TAKE =
+      "update kabar_outbox set warnings = :warnings where id = EACH_ID";
 
   /** An erased or expired row has another error than the row of a requested change. */
   public static final String DONE_AFTER =
