@@ -35,6 +35,8 @@ public final class RawMessage {
   private static final Pattern NAME = Pattern.compile("([!-9;-~]+)[ \\t]*:");
   private static final Pattern SIGNED_HEADERS = Pattern.compile("(?:^|;)h=([^;]*)");
   private static final Pattern NOT_IN_A_LINE = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]+");
+  private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}+");
+  private static final Pattern MESSAGE_ID = Pattern.compile("[!-~]{1,980}");
   private static final String CRLF = "\r\n";
 
   /** Jakarta Mail searches the rest of a header for the end of each unclosed bracket. */
@@ -158,10 +160,14 @@ public final class RawMessage {
 
   /** The unfolded values of a header, still with their encoded words. */
   public List<String> values(String name) {
-    return headers.stream()
-        .filter(it -> it.name.equalsIgnoreCase(name))
-        .map(Header::value)
-        .toList();
+    List<String> values = new ArrayList<>();
+    for (Header header :
+        headers) { // an email needs about fifty look-ups, and a stream would be most of their cost
+      if (header.name.equalsIgnoreCase(name)) {
+        values.add(header.value());
+      }
+    }
+    return values;
   }
 
   /** The first of {@link #values} that is not empty. */
@@ -209,12 +215,12 @@ public final class RawMessage {
   /** The Message-ID, unless it is missing or is not one word of printable ASCII. */
   public @Nullable String messageId() {
     String id = value("Message-ID");
-    return id != null && id.matches("[!-~]{1,980}") ? id : null;
+    return id != null && MESSAGE_ID.matcher(id).matches() ? id : null;
   }
 
   /** Replaces every header of this name by one, at the place of the first or else at the end. */
   public RawMessage with(String name, String value) {
-    String folded = MimeUtility.fold(name.length() + 2, value.replaceAll("\\p{Cc}+", " "));
+    String folded = MimeUtility.fold(name.length() + 2, CONTROLS.matcher(value).replaceAll(" "));
     String lines = new String((name + ": " + folded + CRLF).getBytes(UTF_8), ISO_8859_1);
     long place = headers.stream().takeWhile(it -> !it.name.equalsIgnoreCase(name)).count();
     List<Header> edited = new ArrayList<>(headers);
@@ -224,7 +230,7 @@ public final class RawMessage {
   }
 
   public RawMessage without(String name) {
-    return without(name::equalsIgnoreCase);
+    return values(name).isEmpty() ? this : without(name::equalsIgnoreCase);
   }
 
   /** Removes the headers whose names, as they were written, match. */

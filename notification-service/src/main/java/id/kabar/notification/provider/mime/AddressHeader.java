@@ -17,11 +17,17 @@ public record AddressHeader(RawMessage message, String name) {
 
   private static final int MAX_ADDRESS_LENGTH = 254;
   private static final int MAX_NAME_LENGTH = 200;
+  private static final Pattern ESCAPE = Pattern.compile("\\\\[\\\\\"]");
+  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
   private static final Pattern UNQUOTED_NAME = Pattern.compile("([^\"<>@]*+)<([^<>\\s]++)>?");
 
   /** Those that every mail server can carry, with quotes or Punycode where they need it. */
   public List<Mailbox> mailboxes() {
-    return written().stream().flatMap(AddressHeader::repaired).toList();
+    return isAbsent() ? List.of() : written().stream().flatMap(AddressHeader::repaired).toList();
+  }
+
+  private boolean isAbsent() {
+    return message.values(name).isEmpty();
   }
 
   /** Whether {@link #mailboxes} omits something. */
@@ -52,11 +58,14 @@ public record AddressHeader(RawMessage message, String name) {
 
   /** Whether it needs no repair, and no other parser can find a further address in it. */
   public boolean isWellFormed() {
+    if (isAbsent()) {
+      return true;
+    }
     List<String> values = message.values(name);
     List<String> written =
         message.addresses(name).stream().map(InternetAddress::getAddress).toList();
-    String unquoted =
-        String.join("", values).replaceAll("\\\\[\\\\\"]", "").replaceAll("\"[^\"]*\"", "");
+    String unescaped = ESCAPE.matcher(String.join("", values)).replaceAll("");
+    String unquoted = QUOTED.matcher(unescaped).replaceAll("");
     return values.size() <= 1
         && unquoted.contains(";") == unquoted.contains(":") // a group has both
         && written.equals(mailboxes().stream().map(Mailbox::address).toList())

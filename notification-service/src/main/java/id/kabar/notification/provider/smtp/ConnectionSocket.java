@@ -1,6 +1,8 @@
 package id.kabar.notification.provider.smtp;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -10,12 +12,20 @@ import org.jspecify.annotations.Nullable;
 /** Creates the socket of one connection, to set options that Jakarta Mail does not expose. */
 final class ConnectionSocket extends SocketFactory {
 
+  /** Jakarta Mail would write every 8 KiB, and each write wakes a relay on the same machine. */
+  private static final class BufferedSocket extends Socket {
+    @Override
+    public OutputStream getOutputStream() throws IOException {
+      return new BufferedOutputStream(super.getOutputStream(), 64 * 1024);
+    }
+  }
+
   private volatile @Nullable Socket socket;
 
   /** With Nagle's algorithm, the end of each larger email would wait for a delayed ACK. */
   @Override
   public Socket createSocket() throws SocketException {
-    Socket created = new Socket();
+    Socket created = new BufferedSocket();
     created.setTcpNoDelay(true);
     socket = created;
     return created;

@@ -35,5 +35,6 @@ final class RawSmtpEmail extends SmtpEmail {
   @Override
   public void writeTo(OutputStream out, String[] ignoredHeaders) throws IOException {
     message.writeTo(out);
+    out.flush(); // before the handover, after which a failed write is an unknown outcome
   }
 }
