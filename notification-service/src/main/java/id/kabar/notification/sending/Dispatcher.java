@@ -44,7 +44,8 @@ class Dispatcher {
 
   /** How many more emails this instance may claim for a route. */
   int freeCapacity(Route route) {
-    return isRunning() ? Math.max(0, route.claimLimit() - held.get() - resultsInCapacity()) : 0;
+    int claimed = held.get();
+    return isRunning() ? Math.max(0, route.claimLimit(claimed) - claimed - resultsInCapacity()) : 0;
   }
 
   /** Results that the next handover commits must not delay the claim of its email. */
@@ -96,14 +97,18 @@ class Dispatcher {
             : null;
     route.acquirePermit();
     try {
-      Result result = attempt(email, route, draft);
-      if (result instanceof Sent || route.provider().supportsIdempotencyKeys()) {
-        writer.queue(result);
-      } else {
-        writer.writeNow(result);
-      }
+      record(attempt(email, route, draft), route);
     } finally {
       route.releasePermit();
+    }
+  }
+
+  /** Until a failure is written, a crash would turn it into an unknown outcome. */
+  void record(Result result, Route route) {
+    if (result instanceof Sent || route.provider().supportsIdempotencyKeys()) {
+      writer.queue(result);
+    } else {
+      writer.writeNow(result);
     }
   }
 
@@ -123,7 +128,8 @@ class Dispatcher {
 
   /** Results wait only while they take little of the capacity. */
   private Duration untilResultsAreDue() {
-    return isRunning() && resultsInCapacity() < Math.max(1, routes.primary().claimLimit() / 4)
+    return isRunning()
+            && resultsInCapacity() < Math.max(1, routes.primary().claimLimit(held.get()) / 4)
         ? writer.untilNextFlush()
         : Duration.ZERO;
   }

@@ -153,6 +153,7 @@ class ProviderCalls {
       Call call =
           Call.start(
               claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy());
+      long startedAt = System.nanoTime();
       try {
         String messageId = route.provider().send(claimed.eventId(), email, this, timeLimit());
         route.state().onSuccess(call);
@@ -167,6 +168,8 @@ class ProviderCalls {
             route.state().onFailure(call.failedWith(e.report(), owner.brand()), report);
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
+      } finally {
+        route.onCallEnded(Duration.ofNanos(System.nanoTime() - startedAt));
       }
     }
 

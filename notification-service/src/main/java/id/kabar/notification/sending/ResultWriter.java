@@ -43,18 +43,17 @@ class ResultWriter {
     queued.add(result);
   }
 
-  /** Writes on the calling thread; returns false if the result had to be queued instead. */
-  boolean writeNow(Result result) {
+  /** Writes on the calling thread, or queues the result if that fails. */
+  void writeNow(Result result) {
     try {
       write(new ArrayList<>(List.of(result)));
-      return true;
+
     } catch (RuntimeException e) {
       log.warn(
           "Failed to record the result of event {}; retrying: {}",
           result.email().eventId(),
           DatabaseErrors.describe(e));
       queue(result);
-      return false;
     }
   }
 

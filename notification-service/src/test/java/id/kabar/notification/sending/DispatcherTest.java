@@ -108,6 +108,6 @@ class DispatcherTest {
     when(writer.pending()).thenReturn(results);
     when(writer.untilNextFlush()).thenReturn(Duration.ofMillis(1));
     when(routes.markedAtClaim()).thenReturn("http");
-    when(routes.primary().claimLimit()).thenReturn(claimLimit);
+    when(routes.primary().claimLimit(0)).thenReturn(claimLimit);
   }
 }

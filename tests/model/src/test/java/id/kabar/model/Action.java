@@ -101,7 +101,10 @@ enum Action {
 
   SEND_AND_BE_REJECTED(Theme.FAILURES, 3),
   SEND_AND_LOSE_RESPONSE(Theme.FAILURES, 3),
-  /** The instance is killed after the provider has accepted an email. */
+  /**
+   * The instance is killed after the provider has accepted an email, or with the target 2 a second
+   * one.
+   */
   SEND_AND_CRASH(Theme.FAILURES, 2),
   CRASH(Theme.FAILURES, 2),
   FORCE_REPLAY(Theme.FAILURES, 2),

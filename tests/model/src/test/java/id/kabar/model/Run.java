@@ -243,7 +243,13 @@ final class Run {
       case SEND -> sender.send(Response.ACCEPT);
       case SEND_AND_BE_REJECTED -> sender.send(Response.REJECT);
       case SEND_AND_LOSE_RESPONSE -> sender.send(Response.LOST);
-      case SEND_AND_CRASH -> sender.sendAndCrash();
+      case SEND_AND_CRASH -> {
+        if (step.target() == 2) {
+          sender.sendTwoAndCrash();
+        } else {
+          sender.sendAndCrash();
+        }
+      }
       case VERIFY -> sender.verify();
       case BEGIN_TO_VERIFY -> sender.beginToVerify();
       case RECONCILE -> sender.reconcile();

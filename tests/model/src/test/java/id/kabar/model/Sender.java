@@ -81,16 +81,37 @@ final class Sender {
 
   void finishClaims() {
     claimed.forEach(sending::send);
+    sending.writeResults();
     claimed.clear();
   }
 
   /** The database keeps the state that it had during the call. */
   void sendAndCrash() {
     claim();
+    crashDuringCall();
+  }
+
+  /** Without idempotency keys, the second handover must commit the first email's result. */
+  void sendTwoAndCrash() {
+    claim();
+    if (claimed.size() > 1) {
+      ClaimedEmail first = claimed.removeFirst();
+      sending.send(first);
+      guarantees.duplicates.noteCheckpointNotCopied(first.eventId());
+      if (sending.hasIdempotencyKeys()) {
+        claimed.add(first);
+      }
+    }
+    crashDuringCall();
+  }
+
+  private void crashDuringCall() {
     if (!claimed.isEmpty()) {
       List<Backup> duringCall = new ArrayList<>();
       world.provider.duringCalls(() -> duringCall.add(world.notifications.backup()));
       sending.send(claimed.getFirst());
+      sending.writeResults(); // the return to the backup undoes it
+
       world.provider.duringCalls(() -> {});
       duringCall.forEach(world.notifications::returnTo);
       guarantees.duplicates.noteCheckpointNotCopied(claimed.getFirst().eventId());

@@ -1,11 +1,14 @@
 package id.kabar.notification.sending.state;
 
 import id.kabar.notification.provider.SelectedProvider;
+import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** A provider with its state, and the permits that bound its concurrent calls. */
 public final class Route {
+
+  private static final Duration QUICK_CALL = Duration.ofMillis(500);
 
   private final SelectedProvider provider;
   private final ProviderState state;
@@ -13,6 +16,7 @@ public final class Route {
   private final ReentrantLock lock = new ReentrantLock(true);
   private final Condition permitFree = lock.newCondition();
   private int inFlight;
+  private volatile boolean lastCallWasQuick;
 
   Route(SelectedProvider provider, ProviderState state, int maxInFlight) {
     this.provider = provider;
@@ -35,21 +39,20 @@ public final class Route {
 
   /**
    * Emails that an instance may hold: the next one is already claimed when a call ends. It is zero
-   * while enough emails wait for a permit. Another one could not start sooner, so a backlog is
+   * while enough of those held have no permit. Another one could not start sooner, so a backlog is
    * claimed in batches without delaying any email.
+   *
+   * <p>The few permits of a provider without idempotency keys would make those batches small. They
+   * are twice as large while its calls are quick. Behind slow calls, the last claims would run out.
    */
-  public int claimLimit() {
+  public int claimLimit(int held) {
     int limit = limit();
-    return state.isActive() && waitingForPermit() <= limit / 2 ? 2 * limit : 0;
+    int ahead = lastCallWasQuick && !provider.supportsIdempotencyKeys() ? 2 * limit : limit;
+    return state.isActive() && held <= limit + ahead / 2 ? limit + ahead : 0;
   }
 
-  private int waitingForPermit() {
-    lock.lock();
-    try {
-      return lock.getWaitQueueLength(permitFree);
-    } finally {
-      lock.unlock();
-    }
+  public void onCallEnded(Duration call) {
+    lastCallWasQuick = call.compareTo(QUICK_CALL) < 0;
   }
 
   public void acquirePermit() {

@@ -1,12 +1,9 @@
 package id.kabar.notification.sending.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import id.kabar.notification.sending.GivenEmails;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RouteTest {
@@ -15,18 +12,18 @@ class RouteTest {
       new Route(GivenEmails.provider("smtp", (_, _) -> "id"), new GivenRoutes().sending(), 4);
 
   @Test
-  void claimsAgainOnceOnlyHalfAsManyEmailsWaitAsThereArePermits() throws InterruptedException {
-    List<Thread> emails =
-        Stream.generate(() -> Thread.startVirtualThread(route::acquirePermit)).limit(7).toList();
-    await().pollInterval(Duration.ofMillis(5)).until(() -> route.claimLimit() == 0);
+  void claimsAgainOnceOnlyHalfAsManyEmailsWaitAsThereArePermits() {
+    assertThat(route.claimLimit(7)).isZero();
+    assertThat(route.claimLimit(6)).isEqualTo(8);
+  }
 
-    route.releasePermit();
+  @Test
+  void batchesAreLargerOnlyWhileCallsAreQuick() {
+    route.onCallEnded(Duration.ofMillis(100));
+    assertThat(route.claimLimit(9)).isZero();
+    assertThat(route.claimLimit(8)).isEqualTo(12);
 
-    assertThat(route.claimLimit()).isEqualTo(8);
-    route.releasePermit();
-    route.releasePermit();
-    for (Thread email : emails) {
-      email.join();
-    }
+    route.onCallEnded(Duration.ofSeconds(5));
+    assertThat(route.claimLimit(0)).isEqualTo(8);
   }
 }

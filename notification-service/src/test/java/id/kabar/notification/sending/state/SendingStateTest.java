@@ -30,7 +30,7 @@ class SendingStateTest {
   void rampsUpByOneCallPerAcceptedEmailAfterAnOutage() {
     SendingState sending = suspended("60s", SuspensionReason.OUTAGE, false);
     Route route = new Route(GivenEmails.provider("http", (_, _) -> "id"), sending, 4);
-    assertThat(route.claimLimit()).isZero();
+    assertThat(route.claimLimit(0)).isZero();
     when(table.read()).thenReturn(SendingStatus.ACTIVE);
     sending.refresh();
 

@@ -42,21 +42,27 @@ public final class GivenSending {
             .flatMap(request -> service.getBean(Claims.class).claim(request).stream())
             .toList();
     for (ClaimedEmail email : claimed) {
-      if (!service.getBean(Routes.class).primary().provider().supportsIdempotencyKeys()) {
+      if (!hasIdempotencyKeys()) {
         service.getBean(EmailSender.class).draft(email).ifPresent(it -> drafts.put(email, it));
       }
     }
     return claimed;
   }
 
+  public boolean hasIdempotencyKeys() {
+    return service.getBean(Routes.class).primary().provider().supportsIdempotencyKeys();
+  }
+
+  /** The result may stay queued until the next handover or {@link #writeResults}. */
   public void send(ClaimedEmail email) {
     service.getBean(SendingState.class).refresh();
     ProviderCalls calls = service.getBean(ProviderCalls.class);
+    Route route = service.getBean(Routes.class).choose(email);
     Result result;
     calls.setEnabled(true); // only for this step, because the loop must stay stopped
     try {
       EmailSender sender = service.getBean(EmailSender.class);
-      Route route = service.getBean(Routes.class).choose(email);
+
       Draft draft = drafts.remove(email);
       result =
           draft == null
@@ -66,8 +72,10 @@ public final class GivenSending {
     } finally {
       calls.setEnabled(false);
     }
-    if (!service.getBean(ResultWriter.class).writeNow(result)) {
-      throw new IllegalStateException("Failed to record " + result);
-    }
+    service.getBean(Dispatcher.class).record(result, route);
+  }
+
+  public void writeResults() {
+    service.getBean(ResultWriter.class).flush();
   }
 }
