@@ -151,7 +151,7 @@ public record StackFolder(Path home) {
   }
 
   /** Whether order-service was started with the user's own shop instead of the sample database. */
-  boolean readsOwnShop() {
+  public boolean readsOwnShop() {
     return Files.exists(home.resolve("own-shop"));
   }
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.localstack.deployment.StackDeployment;
 import id.kabar.localstack.servers.OsProcess;
@@ -234,6 +235,9 @@ final class Status implements Callable<Integer> {
     addresses.put("operators", stack.management("notification-service").toString());
     addresses.put("ordersDatabase", stack.jdbcUrl("orders"));
     addresses.put("notificationsDatabase", stack.jdbcUrl("notifications"));
+    if (!stack.folder().readsOwnShop()) {
+      addresses.put("shopDatabase", stack.jdbcUrl(ShopDatabase.NAME));
+    }
     addresses.put("kafka", stack.bootstrapServers());
     addresses.put("operatorPassword", stack.operatorPassword());
     stack.folder().templates().ifPresent(folder -> addresses.put("templates", folder.toString()));
