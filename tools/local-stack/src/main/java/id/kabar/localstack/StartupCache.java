@@ -40,6 +40,7 @@ record StartupCache(Path folder, String classPath) {
             Java.quickCommand(
                 "-Xmx256m",
                 "-Xshare:dump",
+                "-Xmixed", // a dump would only be interpreted
                 "-Xlog:all=error",
                 "-XX:+AOTClassLinking",
                 "-XX:SharedClassListFile=" + classList,
