@@ -40,7 +40,8 @@ class ReleasedServerIT {
   }
 
   private static final Released LATEST = new Released("0.5.0", "33e5667");
-  static final List<Released> RECENT = List.of(new Released("0.4.0", "20ffe7b"), LATEST);
+  private static final Released PREVIOUS = new Released("0.4.0", "20ffe7b");
+  static final List<Released> RECENT = List.of(PREVIOUS, LATEST);
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
 
   private static UnpackedRelease release;
@@ -90,18 +91,18 @@ class ReleasedServerIT {
 
   @Test
   void checkRestoresTheBackupWithoutSettingUpAServer() {
-    for (Released released : List.of(OLDEST, LATEST)) {
+    for (Released released : List.of(OLDEST, PREVIOUS)) {
       assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
           .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
     }
     assertThat(folder).isEmptyDirectory();
   }
 
-  @ParameterizedTest
-  @FieldSource("RECENT")
+  /** All backups have the same entries, and the upgrade's test opens the previous one's dumps. */
+  @Test
   @Execution(ExecutionMode.SAME_THREAD) // all backups name the same ports
-  void restoreSendsNothingThatMayHaveBeenSent(Released released) throws IOException {
-    assertRestores(released);
+  void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
+    assertRestores(LATEST);
   }
 
   @Test

@@ -31,6 +31,8 @@ final class ClassOrder implements ClassOrderer {
         .getClassDescriptors()
         .sort(
             Comparator.comparing(ClassOrder::sharesAStack)
+                // It is the last to use their stack.
+                .thenComparing(test -> test.getTestClass() == DataLossScriptsIT.class)
                 .thenComparing(test -> test.isAnnotated(ConnectsAShop.class))
                 .thenComparingInt(test -> -LONG.indexOf(test.getTestClass()))
                 .thenComparing(ClassDescriptor::getDisplayName));

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The chaos scripts that destroy data. They have their own stack, because the history check of a
- * shared one reads the records of every earlier test.
+ * The chaos scripts that destroy data. Their stack is not passed on, because other tests count its
+ * records.
  */
 @Tag("slow")
 class DataLossScriptsIT {
@@ -20,7 +20,7 @@ class DataLossScriptsIT {
 
   @BeforeAll
   static void start() {
-    kabar = RunningKabar.start();
+    kabar = RunningKabar.takeOver();
   }
 
   @ParameterizedTest

@@ -70,8 +70,14 @@ class RollingUpgradeIT {
         stack,
         () -> {
           migrateBesideOrderService(stack);
-          List.of(ORDER_SERVICE, OUTBOX_RELAY, NOTIFICATION_SERVICE)
-              .forEach(service -> replace(stack, service, Checkout.find().sources()));
+          Path today = Checkout.find().sources();
+          replace(stack, ORDER_SERVICE, today);
+          // As after one `kubectl apply`. In between, both versions publish to both versions.
+          stack.with(OUTBOX_RELAY, today).with(NOTIFICATION_SERVICE, today);
+          for (String number : List.of("#1", "#2")) {
+            restartTogether(stack, Kabar.RELAY + number, Kabar.NOTIFICATION + number);
+            awaitEmails(stack);
+          }
         });
   }
 
@@ -148,11 +154,14 @@ class RollingUpgradeIT {
 
   private static void exchange(LocalStack stack, Path orders, Path notifications) {
     stack.with(ORDER_SERVICE, orders).with(NOTIFICATION_SERVICE, notifications);
-    List<ServerProcess> exchanged =
-        List.of(stack.instance(Kabar.ORDER_SERVICE), stack.instance(Kabar.NOTIFICATION));
-    ServerProcess.stopAll(exchanged);
-    exchanged.forEach(ServerProcess::launch);
-    exchanged.forEach(ServerProcess::awaitReady);
+    restartTogether(stack, Kabar.ORDER_SERVICE, Kabar.NOTIFICATION);
+  }
+
+  private static void restartTogether(LocalStack stack, String first, String second) {
+    List<ServerProcess> both = List.of(stack.instance(first), stack.instance(second));
+    ServerProcess.stopAll(both);
+    both.forEach(ServerProcess::launch);
+    both.forEach(ServerProcess::awaitReady);
   }
 
   private static void requestNotes(Kabar kabar, String batch) {

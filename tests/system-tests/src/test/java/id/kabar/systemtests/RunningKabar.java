@@ -111,8 +111,17 @@ final class RunningKabar
     }
   }
 
-  /** Starts a stack, which the caller closes. */
-  static Kabar start() {
+  /** A stack that no other class will get, and that the caller closes. */
+  static Kabar takeOver() {
+    Kabar free = FREE.poll();
+    if (free == null) {
+      return start();
+    }
+    free.requireOrderService();
+    return free;
+  }
+
+  private static Kabar start() {
     int number = STARTS.incrementAndGet();
     Path home = Path.of("target", "stack-" + number).toAbsolutePath();
     int webhooks = Ports.free();
