@@ -87,6 +87,7 @@
 		<resilience4j.version>2.4.0</resilience4j.version>
 		<test.processes>1</test.processes>
 		<slow-test.processes>1</slow-test.processes>
+		<services.postgres.home/> <!-- an installed PostgreSQL for the three services' integration tests only -->
 		<jsoup.version>1.24.1</jsoup.version>
 		<greenmail.version>2.1.8</greenmail.version>
 		<wiremock.version>3.13.2</wiremock.version>

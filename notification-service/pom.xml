@@ -238,6 +238,9 @@
 				<configuration>
 					<!-- In the slow tier two at a time, each with a PostgreSQL and a Kafka of its own, which some tests stop. Both wait a lot. -->
 					<forkCount>${test.processes}</forkCount>
+					<systemPropertyVariables>
+						<kabar.postgres.home>${services.postgres.home}</kabar.postgres.home>
+					</systemPropertyVariables>
 				</configuration>
 			</plugin>
 		</plugins>

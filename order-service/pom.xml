@@ -110,6 +110,7 @@
 					<systemPropertyVariables>
 						<!-- How soon the pool heeds a test that changes its time-out: by itself, half a minute later -->
 						<com.zaxxer.hikari.housekeeping.periodMs>50</com.zaxxer.hikari.housekeeping.periodMs>
+						<kabar.postgres.home>${services.postgres.home}</kabar.postgres.home>
 					</systemPropertyVariables>
 				</configuration>
 			</plugin>

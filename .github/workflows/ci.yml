@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, quick, slow, postgres-15, containers, release]
+        stage: [lint, quick, slow, containers, release]
     uses: ./.github/workflows/stage.yml
     with:
       stage: ${{ matrix.stage }}
