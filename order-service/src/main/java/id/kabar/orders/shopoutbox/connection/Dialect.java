@@ -106,7 +106,7 @@ enum Dialect {
   }
 
   /**
-   * The parameters of an update of {@code EACH_ID}. PostgreSQL plans each statement anew, so rows
+   * The parameters of an update of {@code EACH_ID}. PostgreSQL plans each statement again, so rows
    * with equal values share one. A null loses its type. InnoDB might lock other rows for a list of
    * ids.
    */
