@@ -19,6 +19,7 @@ class MailServer(socketserver.ThreadingTCPServer):
         self._changed = threading.Condition()
         self._recipients: list[str] = []
         self._last_arrival = 0.0
+        self._awaited = 0
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def accept(self, recipient: str) -> None:
@@ -26,12 +27,14 @@ class MailServer(socketserver.ThreadingTCPServer):
         with self._changed:
             self._recipients.append(recipient)
             self._last_arrival = time.monotonic()
-            self._changed.notify()
+            if len(self._recipients) >= self._awaited:  # a woken thread would delay the reply
+                self._changed.notify()
 
     def await_one_each(self, expected: list[str]) -> float:
         """Returns the time of the last arrival. A missing or duplicate email invalidates the run."""
         with self._changed:
-            self._changed.wait_for(lambda: len(self._recipients) >= len(expected), TIMEOUT_SECONDS)
+            self._awaited = len(expected)
+            self._changed.wait_for(lambda: len(self._recipients) >= self._awaited, TIMEOUT_SECONDS)
             arrived, self._recipients = self._recipients, []
             if sorted(arrived) != sorted(expected):
                 raise SystemExit(f"Expected one email for each of {len(expected)} recipients, but got {len(arrived)}.")
