@@ -12,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 
 /** All that differs between the supported databases. */
 enum Dialect {
@@ -106,17 +108,20 @@ enum Dialect {
   }
 
   /**
-   * The parameters of an update of {@code EACH_ID}. PostgreSQL plans each statement again, so rows
-   * with equal values share one. A null loses its type. InnoDB might lock other rows for a list of
-   * ids.
+   * The parameters of a batch. PostgreSQL plans each statement again, so rows with equal values
+   * share one update of {@code EACH_ID}. InnoDB might lock other rows for a list of ids.
    */
-  List<MapSqlParameterSource> merge(List<MapSqlParameterSource> rows) {
-    if (this != POSTGRESQL) {
+  List<? extends SqlParameterSource> merge(
+      String statement, List<? extends SqlParameterSource> rows) {
+    if (this != POSTGRESQL || !statement.contains("EACH_ID")) {
       return rows;
     }
     Map<Map<String, ?>, List<Object>> ids = new LinkedHashMap<>();
-    for (MapSqlParameterSource row : rows) {
-      var values = new HashMap<>(row.getValues());
+    for (SqlParameterSource row : rows) {
+      Map<String, @Nullable Object> values = new HashMap<>();
+      for (String name : requireNonNull(row.getParameterNames())) {
+        values.put(name, row.getValue(name));
+      }
       Object id = requireNonNull(values.remove("id"));
       ids.computeIfAbsent(values, _ -> new ArrayList<>()).add(id);
     }

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -125,12 +124,8 @@ public final class ShopConnection implements AutoCloseable {
   /** Runs a statement for each set of parameters, in one JDBC batch. */
   public int[] batch(String statement, List<? extends SqlParameterSource> parameters) {
     return jdbc.batchUpdate(
-        dialect.expand(statement), parameters.toArray(SqlParameterSource[]::new));
-  }
-
-  /** The same for a statement that updates {@code EACH_ID}. */
-  public int[] updateRows(String statement, List<MapSqlParameterSource> rows) {
-    return batch(statement, dialect.merge(rows));
+        dialect.expand(statement),
+        dialect.merge(statement, parameters).toArray(SqlParameterSource[]::new));
   }
 
   /** Locks the rows that no other transaction holds, and returns their ids. */

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -291,16 +292,16 @@ final class WaitingRows {
         .toList();
   }
 
-  private List<Long> write(String statement, List<MapSqlParameterSource> marks) {
+  private List<Long> write(String statement, List<? extends SqlParameterSource> marks) {
     if (!oneByOne) {
-      shop.updateRows(statement, marks);
+      shop.batch(statement, marks);
       return List.of();
     }
     List<Long> unmarked = new ArrayList<>();
-    for (MapSqlParameterSource mark : marks) {
+    for (SqlParameterSource mark : marks) {
       Long id = (Long) requireNonNull(mark.getValue("id"));
       try {
-        shop.inSavepoint(() -> shop.updateRows(statement, List.of(mark)));
+        shop.inSavepoint(() -> shop.batch(statement, List.of(mark)));
       } catch (DataAccessException failure) {
         Fault fault = Fault.of(failure);
         if (fault.kind() != Fault.Kind.FAILING) {

@@ -6,6 +6,7 @@ import java.sql.Types;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 
 /** What is written to a row after an attempt. */
 public record Mark(
@@ -80,7 +81,7 @@ public record Mark(
     return !status.equals("waiting");
   }
 
-  public MapSqlParameterSource parameters(boolean keepPayload) {
+  public SqlParameterSource parameters(boolean keepPayload) {
     return new MapSqlParameterSource()
         .addValue("id", row.id())
         .addValue("status", status)

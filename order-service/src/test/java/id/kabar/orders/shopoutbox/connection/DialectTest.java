@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +16,14 @@ class DialectTest {
 
   @Test
   void postgresUpdatesRowsWithEqualValuesTogether() {
-    assertThat(Dialect.POSTGRESQL.merge(rows))
+    assertThat(Dialect.POSTGRESQL.merge(ShopOutboxSql.MARK, rows))
         .map(it -> Arrays.toString((Long[]) it.getValue("id")) + " " + it.getValue("error"))
         .containsExactly("[1, 3] null", "[2] invalid");
   }
 
   @Test
   void innoDbUpdatesEachRowByItsKey() {
-    assertThat(Dialect.MYSQL.merge(rows)).isEqualTo(rows);
+    assertThat(Dialect.MYSQL.merge(ShopOutboxSql.MARK, rows)).isEqualTo(rows);
   }
 
   private static MapSqlParameterSource row(long id, @Nullable String error) {
