@@ -111,6 +111,7 @@
 
 		<error-prone.version>2.52.0</error-prone.version>
 		<nullaway.version>0.14.3</nullaway.version>
+		<plexus-compiler.version>2.16.2</plexus-compiler.version>
 		<checker-qual.version>3.55.1</checker-qual.version>
 		<jspecify.version>1.0.1</jspecify.version>
 		<jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
@@ -742,24 +743,24 @@
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-compiler-plugin</artifactId>
+						<dependencies>
+							<dependency>
+								<groupId>org.codehaus.plexus</groupId>
+								<artifactId>plexus-compiler-javac-errorprone</artifactId>
+								<version>${plexus-compiler.version}</version>
+							</dependency>
+							<dependency>
+								<groupId>com.google.errorprone</groupId>
+								<artifactId>error_prone_core</artifactId>
+								<version>${error-prone.version}</version>
+							</dependency>
+						</dependencies>
 						<configuration>
 							<compilerArgs combine.children="append">
 								<arg>-XDcompilePolicy=simple</arg>
 								<arg>--should-stop=ifError=FLOW</arg>
 								<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
 							</compilerArgs>
-							<annotationProcessorPaths combine.children="append">
-								<path>
-									<groupId>com.google.errorprone</groupId>
-									<artifactId>error_prone_core</artifactId>
-									<version>${error-prone.version}</version>
-								</path>
-								<path>
-									<groupId>com.uber.nullaway</groupId>
-									<artifactId>nullaway</artifactId>
-									<version>${nullaway.version}</version>
-								</path>
-							</annotationProcessorPaths>
 						</configuration>
 						<executions>
 							<execution>
@@ -768,13 +769,27 @@
 									<compilerArgs combine.children="append">
 										<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
 									</compilerArgs>
+									<annotationProcessorPaths combine.children="append">
+										<path>
+											<groupId>com.google.errorprone</groupId>
+											<artifactId>error_prone_core</artifactId>
+											<version>${error-prone.version}</version>
+										</path>
+										<path>
+											<groupId>com.uber.nullaway</groupId>
+											<artifactId>nullaway</artifactId>
+											<version>${nullaway.version}</version>
+										</path>
+									</annotationProcessorPaths>
 								</configuration>
 							</execution>
 							<execution>
 								<id>default-testCompile</id>
 								<configuration>
+									<!-- Loads Error Prone once instead of for each module, but cannot load NullAway -->
+									<compilerId>javac-with-errorprone</compilerId>
 									<compilerArgs combine.children="append">
-										<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+										<arg>-XepDisableWarningsInGeneratedCode</arg>
 									</compilerArgs>
 								</configuration>
 							</execution>
