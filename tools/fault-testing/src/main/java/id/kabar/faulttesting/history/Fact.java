@@ -260,7 +260,7 @@ public sealed interface Fact {
   record OrderChange(String eventId, String orderId, Action action, String reference)
       implements Fact {}
 
-  /** A row of {@code milestone} or {@code tracking_update}. */
+  /** A row of {@code milestone}, {@code tracking_update} or {@code paid_cancellation}. */
   record StoredEvent(String eventId, String orderId, String type) implements Fact {}
 
   /**

@@ -45,6 +45,8 @@ public final class History {
           EVENTS_TOPIC,
           CANCELLED,
           EVENTS_TOPIC,
+          "PaidOrderCancelled",
+          EVENTS_TOPIC,
           CONFIRMED,
           EVENTS_TOPIC,
           "OrderTrackingAdded",

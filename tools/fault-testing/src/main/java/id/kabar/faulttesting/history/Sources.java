@@ -104,6 +104,8 @@ public record Sources(
       select event_id as "eventId", order_id as "orderId", reference as type from milestone
       union all
       select event_id, order_id, 'OrderTrackingAdded' from tracking_update
+      union all
+      select event_id, order_id, 'PaidOrderCancelled' from paid_cancellation
       """;
   private static final String REQUESTED_EMAILS =
       """

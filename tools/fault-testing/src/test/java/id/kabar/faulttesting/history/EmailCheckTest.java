@@ -1,5 +1,6 @@
 package id.kabar.faulttesting.history;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.faulttesting.history.Fact.Action;
@@ -14,7 +15,11 @@ import id.kabar.faulttesting.history.Fact.Outcome;
 import id.kabar.faulttesting.history.Fact.ProcessedEvent;
 import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.faulttesting.history.Verdict.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Orders with several emails, and what operators do to them. */
@@ -100,6 +105,21 @@ class EmailCheckTest {
     assertThat(past.kinds()).isEmpty();
     past.neverMailed("event-a");
     assertThat(past.kinds()).containsExactly(Kind.VANISHED);
+  }
+
+  /** The check would not miss the email of any other type. */
+  @Test
+  void knowsEveryTypeThatTheRelayRoutes() throws IOException {
+    String settings =
+        Files.readString(Path.of("../../outbox-relay/src/main/resources/application.yaml"));
+    var routes =
+        Pattern.compile("(?m)^ {4}([A-Z]\\w+): (order\\.\\w+)$")
+            .matcher(settings)
+            .results()
+            .collect(toMap(route -> route.group(1), route -> route.group(2)));
+
+    assertThat(routes).containsKey(History.PAID);
+    assertThat(History.ROUTES).containsAllEntriesOf(routes);
   }
 
   private void refund(String id) {
