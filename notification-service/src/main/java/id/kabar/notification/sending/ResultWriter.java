@@ -47,7 +47,6 @@ class ResultWriter {
   void writeNow(Result result) {
     try {
       write(new ArrayList<>(List.of(result)));
-
     } catch (RuntimeException e) {
       log.warn(
           "Failed to record the result of event {}; retrying: {}",

@@ -161,8 +161,8 @@ public final class RawMessage {
   /** The unfolded values of a header, still with their encoded words. */
   public List<String> values(String name) {
     List<String> values = new ArrayList<>();
-    for (Header header :
-        headers) { // an email needs about fifty look-ups, and a stream would be most of their cost
+    // Each email needs dozens of look-ups, and a stream would be most of their cost.
+    for (Header header : headers) {
       if (header.name.equalsIgnoreCase(name)) {
         values.add(header.value());
       }
