@@ -153,7 +153,6 @@ class ProviderCalls {
       Call call =
           Call.start(
               claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy());
-      long startedAt = System.nanoTime();
       try {
         String messageId = route.provider().send(claimed.eventId(), email, this, timeLimit());
         route.state().onSuccess(call);
@@ -169,7 +168,7 @@ class ProviderCalls {
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
       } finally {
-        route.onCallEnded(Duration.ofNanos(System.nanoTime() - startedAt));
+        route.onCallEnded(Duration.ofNanos(System.nanoTime() - call.startedAt()));
       }
     }
 
