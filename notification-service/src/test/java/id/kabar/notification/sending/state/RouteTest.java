@@ -1,6 +1,7 @@
 package id.kabar.notification.sending.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import id.kabar.notification.sending.GivenEmails;
 import java.time.Duration;
@@ -15,6 +16,22 @@ class RouteTest {
   void claimsAgainOnceOnlyHalfAsManyEmailsWaitAsThereArePermits() {
     assertThat(route.claimLimit(7)).isZero();
     assertThat(route.claimLimit(6)).isEqualTo(8);
+  }
+
+  @Test
+  void callBeyondTheLimitWaitsForAPermit() throws InterruptedException {
+    for (int i = 0; i < 4; i++) {
+      route.acquirePermit();
+    }
+    Thread fifth = Thread.startVirtualThread(route::acquirePermit);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> fifth.getState() == Thread.State.WAITING || !fifth.isAlive());
+    assertThat(fifth.isAlive()).isTrue();
+
+    route.releasePermit();
+
+    assertThat(fifth.join(Duration.ofMinutes(1))).isTrue();
   }
 
   @Test
