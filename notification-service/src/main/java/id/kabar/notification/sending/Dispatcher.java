@@ -27,6 +27,7 @@ class Dispatcher {
   private final Routes routes;
   private final ResultWriter writer;
   private final Lanes lanes;
+  private final DraftTurns drafts = new DraftTurns();
 
   /** Emails that are claimed and have no result yet. */
   private final AtomicInteger held = new AtomicInteger();
@@ -88,12 +89,12 @@ class Dispatcher {
    * The result is queued or written before the permit is released, so that {@link MayBeSentWriter}
    * commits the permit's next mark no earlier.
    */
-  private void sendWithPermit(ClaimedEmail email, Route route) {
+  private void sendWithPermit(ClaimedEmail email, Route route) throws InterruptedException {
     // Without idempotency keys there are few permits, so a download should not occupy one that
     // another claimed email could use first.
     EmailSender.Draft draft =
         held.get() > route.limit() && !route.provider().supportsIdempotencyKeys()
-            ? sender.draft(email).orElse(null)
+            ? drafts.inTurn(route.timeToSpare(), () -> sender.draft(email)).orElse(null)
             : null;
     route.acquirePermit();
     try {

@@ -16,7 +16,7 @@ public final class Route {
   private final ReentrantLock lock = new ReentrantLock(true);
   private final Condition permitFree = lock.newCondition();
   private int inFlight;
-  private volatile boolean lastCallWasQuick;
+  private volatile Duration lastCall = QUICK_CALL;
 
   Route(SelectedProvider provider, ProviderState state, int maxInFlight) {
     this.provider = provider;
@@ -47,12 +47,22 @@ public final class Route {
    */
   public int claimLimit(int held) {
     int limit = limit();
-    int ahead = lastCallWasQuick && !provider.supportsIdempotencyKeys() ? 2 * limit : limit;
+    int ahead = isQuick(lastCall) && !provider.supportsIdempotencyKeys() ? 2 * limit : limit;
     return state.isActive() && held <= limit + ahead / 2 ? limit + ahead : 0;
   }
 
   public void onCallEnded(Duration call) {
-    lastCallWasQuick = call.compareTo(QUICK_CALL) < 0;
+    lastCall = call;
+  }
+
+  /** While calls are quick, a backlog's emails are claimed one call ahead of their permits. */
+  public Duration timeToSpare() {
+    Duration call = lastCall;
+    return isQuick(call) ? call : Duration.ZERO;
+  }
+
+  private static boolean isQuick(Duration call) {
+    return call.compareTo(QUICK_CALL) < 0;
   }
 
   public void acquirePermit() {

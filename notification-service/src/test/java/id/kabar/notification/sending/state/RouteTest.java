@@ -43,4 +43,15 @@ class RouteTest {
     route.onCallEnded(Duration.ofSeconds(5));
     assertThat(route.claimLimit(0)).isEqualTo(8);
   }
+
+  @Test
+  void emailsHaveTimeToSpareOnlyWhileTheyAreClaimedACallAhead() {
+    assertThat(route.timeToSpare()).isZero();
+
+    route.onCallEnded(Duration.ofMillis(100));
+    assertThat(route.timeToSpare()).hasMillis(100);
+
+    route.onCallEnded(Duration.ofSeconds(5));
+    assertThat(route.timeToSpare()).isZero();
+  }
 }

@@ -1,0 +1,26 @@
+package id.kabar.notification.sending;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * Lets the emails of a claim compose their drafts one after the other. Together, they would occupy
+ * every core and delay the calls in flight.
+ */
+final class DraftTurns {
+  private final ReentrantLock turn = new ReentrantLock(true);
+
+  /** Proceeds without a turn after {@code maxWait}, so that slow drafts do not limit the rate. */
+  <T> T inTurn(Duration maxWait, Supplier<T> draft) throws InterruptedException {
+    if (!turn.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+      return draft.get();
+    }
+    try {
+      return draft.get();
+    } finally {
+      turn.unlock();
+    }
+  }
+}
