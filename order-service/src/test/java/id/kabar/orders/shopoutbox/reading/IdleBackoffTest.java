@@ -17,8 +17,16 @@ class IdleBackoffTest {
 
     List<Duration> pauses = Stream.generate(() -> idle.lengthen(SHORTEST)).limit(1000).toList();
 
-    assertThat(pauses).isSorted().startsWith(SHORTEST);
-    assertThat(pauses.subList(150, 1000)).containsOnly(Duration.ofMillis(1500));
+    assertThat(pauses).isSorted();
+    Duration idleFor = Duration.ZERO;
+    for (Duration pause : pauses) {
+      if (idleFor.toSeconds() < 30) {
+        assertThat(pause).as("after %s", idleFor).isEqualTo(SHORTEST);
+      } else if (idleFor.toSeconds() >= 60) {
+        assertThat(pause).as("after %s", idleFor).hasMillis(1500);
+      }
+      idleFor = idleFor.plus(pause);
+    }
     assertThat(idle.lengthen(Duration.ZERO)).isZero();
     assertThat(idle.lengthen(SHORTEST)).isEqualTo(SHORTEST);
   }
