@@ -16,6 +16,7 @@ import jakarta.mail.URLName;
 import java.io.IOException;
 import java.net.SocketException;
 import java.security.GeneralSecurityException;
+import java.util.logging.Level;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +38,15 @@ final class SmtpConnection extends SMTPTransport {
   private static final Pattern NEGATIVE_REPLY = Pattern.compile("([45]\\d\\d)(?!\\d)");
   private static final Pattern SIZE_LIMIT = Pattern.compile("\\d{1,18}");
   private static final int NOOP_TIMEOUT_MILLIS = 2_000;
+
+  /** Jakarta Mail logs under this class's package. The JDK holds its loggers only weakly. */
+  private static final java.util.logging.Logger LIBRARY_LOG =
+      java.util.logging.Logger.getLogger(SmtpConnection.class.getPackageName());
+
+  static {
+    // Jakarta Mail's only INFO line reports each connection without the rarely needed SMTPUTF8.
+    LIBRARY_LOG.setFilter(line -> !line.getLevel().equals(Level.INFO));
+  }
 
   private final ConnectionSocket socket;
   private final SmtpLogin login;

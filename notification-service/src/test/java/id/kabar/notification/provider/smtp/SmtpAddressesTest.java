@@ -4,6 +4,8 @@ import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
 import static id.kabar.notification.provider.smtp.GivenSmtp.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verifyNoInteractions;
 
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
@@ -17,6 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
@@ -65,6 +70,23 @@ class SmtpAddressesTest {
         .filteredOn(line -> line.matches("(MAIL|RCPT|To:) .*"))
         .isNotEmpty()
         .containsExactlyElementsOf(expected);
+  }
+
+  @Test
+  void serverWithoutUtf8CausesNoLogLine() {
+    Logger library = Logger.getLogger(SmtpConnection.class.getPackageName());
+    Handler handler = mock();
+    Level level = library.getLevel();
+    library.setLevel(Level.INFO);
+    library.addHandler(handler);
+    try {
+      send(given.provider(server.to("EHLO", "250 hello").port()), "ani@example.com");
+    } finally {
+      library.removeHandler(handler);
+      library.setLevel(level);
+    }
+
+    verifyNoInteractions(handler);
   }
 
   @ParameterizedTest
