@@ -111,7 +111,6 @@ final class Sender {
       world.provider.duringCalls(() -> duringCall.add(world.notifications.backup()));
       sending.send(claimed.getFirst());
       sending.writeResults(); // the return to the backup undoes it
-
       world.provider.duringCalls(() -> {});
       duringCall.forEach(world.notifications::returnTo);
       guarantees.duplicates.noteCheckpointNotCopied(claimed.getFirst().eventId());

@@ -62,7 +62,6 @@ public final class GivenSending {
     calls.setEnabled(true); // only for this step, because the loop must stay stopped
     try {
       EmailSender sender = service.getBean(EmailSender.class);
-
       Draft draft = drafts.remove(email);
       result =
           draft == null

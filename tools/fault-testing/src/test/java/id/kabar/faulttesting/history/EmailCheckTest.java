@@ -107,7 +107,7 @@ class EmailCheckTest {
     assertThat(past.kinds()).containsExactly(Kind.VANISHED);
   }
 
-  /** The check would not miss the email of any other type. */
+  /** The check cannot notice the loss of an email whose type it does not know. */
   @Test
   void knowsEveryTypeThatTheRelayRoutes() throws IOException {
     String settings =
