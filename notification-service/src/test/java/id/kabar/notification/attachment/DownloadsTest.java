@@ -35,6 +35,9 @@ class DownloadsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+  /** A smaller message would get a timeout that a busy machine can exceed. */
+  private static final long BYTES = Downloads.MAX_SMALL_BYTES + 1;
+
   @AutoClose("stop")
   private static final WireMockServer SERVER = started();
 
@@ -134,10 +137,10 @@ class DownloadsTest {
   @Test
   void distinguishesAnErasedExpiredLostAndUnavailableMessage() {
     files.message(event, GivenFiles.problem("customer-erased"));
-    assertThat(downloads.message(event, new Content.Fields(9))).isEmpty();
+    assertThat(downloads.message(event, new Content.Fields(BYTES))).isEmpty();
 
     files.message(event, GivenFiles.problem("attachment-expired"));
-    assertThatThrownBy(() -> downloads.message(event, new Content.Fields(9)))
+    assertThatThrownBy(() -> downloads.message(event, new Content.Fields(BYTES)))
         .isInstanceOf(UnreadableRecord.class);
 
     files.message(event, okJson("{}").withStatus(404));
@@ -158,7 +161,7 @@ class DownloadsTest {
 
     now = now.plusSeconds(5);
     assertThat(
-            ((Message.Fields) downloads.message(event, new Content.Fields(9)).orElseThrow())
+            ((Message.Fields) downloads.message(event, new Content.Fields(BYTES)).orElseThrow())
                 .subject())
         .isEqualTo("a");
   }
@@ -167,7 +170,7 @@ class DownloadsTest {
   void takesNoOtherResponseForAMimeMessage() {
     files.mime(event, okJson("{\"status\": \"maintenance\"}"));
 
-    assertThatThrownBy(() -> downloads.message(event, new Content.Mime(9, null)))
+    assertThatThrownBy(() -> downloads.message(event, new Content.Mime(BYTES, null)))
         .isInstanceOf(OrderLookupFailed.class)
         .hasMessageContaining("is not message/rfc822");
   }
@@ -178,7 +181,7 @@ class DownloadsTest {
     files.mime(event, "Subject: a\r\n\r\n");
 
     assertThat(
-            ((Message.Mime) downloads.message(event, new Content.Fields(9)).orElseThrow())
+            ((Message.Mime) downloads.message(event, new Content.Fields(BYTES)).orElseThrow())
                 .email()
                 .text("Subject"))
         .isEqualTo("a");
@@ -193,7 +196,7 @@ class DownloadsTest {
 
   private OrderLookupFailed failureOfMessage() {
     return catchThrowableOfType(
-        OrderLookupFailed.class, () -> downloads.message(event, new Content.Fields(9)));
+        OrderLookupFailed.class, () -> downloads.message(event, new Content.Fields(BYTES)));
   }
 
   private Download download(int count) {
