@@ -27,7 +27,6 @@ class Dispatcher {
   private final Routes routes;
   private final ResultWriter writer;
   private final Lanes lanes;
-  private final DraftTurns drafts = new DraftTurns();
 
   /** Emails that are claimed and have no result yet. */
   private final AtomicInteger held = new AtomicInteger();
@@ -89,12 +88,12 @@ class Dispatcher {
    * The result is queued or written before the permit is released, so that {@link MayBeSentWriter}
    * commits the permit's next mark no earlier.
    */
-  private void sendWithPermit(ClaimedEmail email, Route route) throws InterruptedException {
+  private void sendWithPermit(ClaimedEmail email, Route route) {
     // Without idempotency keys there are few permits, so a download should not occupy one that
     // another claimed email could use first.
     EmailSender.Draft draft =
         held.get() > route.limit() && !route.provider().supportsIdempotencyKeys()
-            ? drafts.inTurn(route.timeToSpare(), () -> sender.draft(email)).orElse(null)
+            ? sender.draft(email, route.timeToSpare()).orElse(null)
             : null;
     route.acquirePermit();
     try {

@@ -84,6 +84,7 @@ class EmailSender {
   private final ObservationRegistry observations;
   private final Counter sent;
   private final Counter unaddressed;
+  private final DraftTurns drafts = new DraftTurns();
 
   EmailSender(
       EmailComposer composer,
@@ -108,8 +109,10 @@ class EmailSender {
   /**
    * Uses the wait for a permit. Returns nothing unless the email is a small message that can be
    * composed now.
+   *
+   * @param maxWait for the drafts of other emails
    */
-  Optional<Draft> draft(ClaimedEmail email) {
+  Optional<Draft> draft(ClaimedEmail email, Duration maxWait) {
     long startedAt = System.nanoTime();
     var warnings = new RenderWarnings();
     try {
@@ -117,8 +120,10 @@ class EmailSender {
       if (email.lane().isLarge() || !composer.mayComposeAhead(email.envelope())) {
         return Optional.empty();
       }
-      return warnings
-          .during(() -> composer.compose(email.envelope(), email.form()))
+      return drafts
+          .inTurn(
+              maxWait,
+              () -> warnings.during(() -> composer.compose(email.envelope(), email.form())))
           .map(content -> new Draft(content, warnings, startedAt));
     } catch (RuntimeException e) {
       log.debug(

@@ -89,10 +89,10 @@ class DispatcherTest {
     when(calls.isEnabled()).thenReturn(true);
     when(routes.choose(any())).thenReturn(route);
     when(route.limit()).thenReturn(1);
- when(route.timeToSpare()).thenReturn(Duration.ofMillis(1));
+    when(route.timeToSpare()).thenReturn(Duration.ofMillis(1));
     when(route.provider().supportsIdempotencyKeys()).thenReturn(false);
     var drafting = new CyclicBarrier(2, () -> verify(route, never()).acquirePermit());
-    when(sender.draft(email))
+    when(sender.draft(email, Duration.ofMillis(1)))
         .thenAnswer(
             _ -> {
               drafting.await();

@@ -43,13 +43,13 @@ class DraftTurnsTest {
   }
 
   @Test
-  void stalledDraftDelaysAnotherOnlyUpToItsLimit() throws InterruptedException {
+  void stalledDraftDelaysAnotherOnlyUpToItsLimit() {
     assertThat(turns.inTurn(Duration.ofMillis(1), () -> "second")).isEqualTo("second");
     assertThat(first).isNotDone();
   }
 
   @Test
-  void failedDraftEndsItsTurn() throws InterruptedException {
+  void failedDraftEndsItsTurn() {
     download.completeExceptionally(new IllegalStateException());
 
     assertThatThrownBy(first::get).hasRootCauseInstanceOf(IllegalStateException.class);

@@ -1,6 +1,7 @@
 package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
@@ -52,6 +53,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,7 +152,7 @@ class EmailSenderTest {
     Routes routes = routes("ses", accepting);
     EmailSender sender = sender(routes);
     ClaimedEmail email = GivenEmails.message();
-    EmailSender.Draft draft = sender.draft(email).orElseThrow();
+    EmailSender.Draft draft = sender.draft(email, Duration.ZERO).orElseThrow();
     long startedAt = draft.startedAt() - Duration.ofSeconds(ageInSeconds).toNanos();
     when(composer.compose(any(), any())).thenReturn(Optional.empty());
 
@@ -165,11 +167,33 @@ class EmailSenderTest {
   @Test
   void templateAndUnavailableMessageHaveNoDraft() {
     EmailSender sender = sender(routes("ses", accepting));
-    assertThat(sender.draft(GivenEmails.claimed(0, null))).isEmpty();
+    assertThat(sender.draft(GivenEmails.claimed(0, null), Duration.ZERO)).isEmpty();
 
     when(composer.mayComposeAhead(any())).thenReturn(true);
     when(composer.compose(any(), any())).thenThrow(new IllegalStateException("unavailable"));
-    assertThat(sender.draft(GivenEmails.message())).isEmpty();
+    assertThat(sender.draft(GivenEmails.message(), Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  void onlyAMessageWaitsForTheDraftOfAnother() throws InterruptedException {
+    EmailSender sender = sender(routes("ses", accepting));
+    var download = new CompletableFuture<Optional<?>>();
+    when(composer.mayComposeAhead(any())).thenReturn(true, true, false);
+    when(composer.compose(any(), any())).thenAnswer(_ -> download.join());
+    Runnable draft = () -> sender.draft(GivenEmails.message(), Duration.ofHours(1));
+    Duration maxWait = Duration.ofMinutes(1);
+    try {
+      Thread.ofPlatform().start(draft);
+      await().atMost(maxWait).until(() -> download.getNumberOfDependents() > 0);
+
+      Thread message = Thread.ofPlatform().start(draft);
+      await().atMost(maxWait).until(message::getState, Thread.State.TIMED_WAITING::equals);
+
+      Thread template = Thread.ofPlatform().start(draft);
+      assertThat(template.join(maxWait)).isTrue();
+    } finally {
+      download.complete(Optional.empty());
+    }
   }
 
   @Test

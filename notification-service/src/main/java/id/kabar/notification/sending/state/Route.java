@@ -55,10 +55,18 @@ public final class Route {
     lastCall = call;
   }
 
-  /** While calls are quick, a backlog's emails are claimed one call ahead of their permits. */
+  /**
+   * How long a newly claimed email can wait without leaving a permit unused: one call, if calls are
+   * quick and hold all permits, because it was then claimed that far ahead.
+   */
   public Duration timeToSpare() {
     Duration call = lastCall;
-    return isQuick(call) ? call : Duration.ZERO;
+    lock.lock();
+    try {
+      return isQuick(call) && inFlight >= limit() ? call : Duration.ZERO;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private static boolean isQuick(Duration call) {

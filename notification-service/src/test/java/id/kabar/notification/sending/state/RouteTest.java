@@ -20,9 +20,7 @@ class RouteTest {
 
   @Test
   void callBeyondTheLimitWaitsForAPermit() throws InterruptedException {
-    for (int i = 0; i < 4; i++) {
-      route.acquirePermit();
-    }
+    takeAllPermits();
     Thread fifth = Thread.startVirtualThread(route::acquirePermit);
     await()
         .atMost(Duration.ofMinutes(1))
@@ -45,13 +43,20 @@ class RouteTest {
   }
 
   @Test
-  void emailsHaveTimeToSpareOnlyWhileTheyAreClaimedACallAhead() {
+  void emailsHaveTimeToSpareOnlyWhileQuickCallsHoldAllPermits() {
+    route.onCallEnded(Duration.ofMillis(100));
     assertThat(route.timeToSpare()).isZero();
 
-    route.onCallEnded(Duration.ofMillis(100));
+    takeAllPermits();
     assertThat(route.timeToSpare()).hasMillis(100);
 
     route.onCallEnded(Duration.ofSeconds(5));
     assertThat(route.timeToSpare()).isZero();
+  }
+
+  private void takeAllPermits() {
+    for (int i = 0; i < 4; i++) {
+      route.acquirePermit();
+    }
   }
 }

@@ -10,6 +10,7 @@ import id.kabar.notification.sending.EmailSender.Draft;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingState;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,10 @@ public final class GivenSending {
             .toList();
     for (ClaimedEmail email : claimed) {
       if (!hasIdempotencyKeys()) {
-        service.getBean(EmailSender.class).draft(email).ifPresent(it -> drafts.put(email, it));
+        service
+            .getBean(EmailSender.class)
+            .draft(email, Duration.ZERO)
+            .ifPresent(it -> drafts.put(email, it));
       }
     }
     return claimed;
