@@ -50,7 +50,7 @@ services:
 
   email-stub:
     extends: {file: compose.base.yaml, service: hardened}
-    image: kabar/email-stub:0.6.0
+    image: kabar/email-stub:0.7.0
     build: {context: ., target: email-stub, args: [COMMIT]}
     environment:
       EMAIL_STUB_JOURNAL: /data/journal # keeps the idempotency keys across restarts, but not the emails' content
@@ -61,7 +61,7 @@ services:
 
   order-service:
     extends: {file: compose.base.yaml, service: order-service}
-    image: kabar/order-service:0.6.0
+    image: kabar/order-service:0.7.0
     build: {context: ., target: order-service, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *order-service-password
@@ -83,7 +83,7 @@ services:
 
   outbox-relay:
     extends: {file: compose.base.yaml, service: outbox-relay}
-    image: kabar/outbox-relay:0.6.0
+    image: kabar/outbox-relay:0.7.0
     build: {context: ., target: outbox-relay, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *outbox-relay-password
@@ -97,7 +97,7 @@ services:
 
   notification-service:
     extends: {file: compose.base.yaml, service: notification-service}
-    image: kabar/notification-service:0.6.0
+    image: kabar/notification-service:0.7.0
     build: {context: ., target: notification-service, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *notification-service-password
@@ -164,7 +164,7 @@ services:
 
   cli: # without Java, the kabar command and the chaos scripts run their commands here
     extends: {file: compose.base.yaml, service: hardened}
-    image: kabar/cli:0.6.0
+    image: kabar/cli:0.7.0
     build: {context: ., target: cli}
     profiles: [cli]
     restart: "no"
