@@ -70,13 +70,6 @@ needs_current_cli() {
   esac
 }
 
-requests_help() {
-  for argument in "$@"; do
-    case $argument in -h | --help | -V | --version) return 0 ;; esac
-  done
-  return 1
-}
-
 # Prints the commands from the CLI reference, for a checkout in which nothing is built yet.
 print_commands() {
   printf 'Usage: ./kabar [OPTIONS] COMMAND\n'

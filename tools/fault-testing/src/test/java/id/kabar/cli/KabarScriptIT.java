@@ -68,6 +68,46 @@ class KabarScriptIT {
     assertThat(run(checkout, Map.of(), "./kabar up").output()).contains(BUILD);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Darwin x86_64, ''",
+    "MINGW64_NT-10.0 x86_64, ''",
+    "Linux armv7l, ''",
+    "Linux x86_64, musl libc"
+  })
+  void unsupportedSystemIsReferredToDockerBeforeTheBuild(String system, String libc)
+      throws Exception {
+    Run up = runOn(Map.of("uname", system, "ldd", libc, "sysctl", ""), "--data stack up -d");
+
+    assertThat(up.output()).contains(system, "docker compose up").doesNotContain(BUILD);
+    assertThat(up.code()).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Linux aarch64, 0, up, " + BUILD,
+    "Darwin arm64, 0, up, " + BUILD,
+    "Darwin x86_64, 1, up, " + BUILD,
+    "Darwin x86_64, 0, status --on compose, " + BUILD,
+    "Darwin x86_64, 0, up --help, Usage:"
+  })
+  void otherSystemsAndCommandsProceed(String system, String rosetta, String command, String output)
+      throws Exception {
+    assertThat(runOn(Map.of("uname", system, "sysctl", rosetta), command).output())
+        .contains(output);
+  }
+
+  /** Runs a command in a fresh checkout, where the given programs print the given lines. */
+  private Run runOn(Map<String, String> programs, String command) throws Exception {
+    for (var program : programs.entrySet()) {
+      Path file = folder.resolve(program.getKey());
+      Files.writeString(file, "#!/bin/sh\necho '%s'\n".formatted(program.getValue()));
+      assertThat(file.toFile().setExecutable(true)).isTrue();
+    }
+    String path = folder + ":" + System.getenv("PATH");
+    return run(checkout("fresh"), Map.of("PATH", path), "./kabar " + command);
+  }
+
   @Test
   void buildProgressIsShownWhileTheOutputIsCaptured() throws Exception {
     Run run = run(checkout("fresh"), Map.of(), "./kabar where >/dev/null");
