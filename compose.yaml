@@ -51,6 +51,7 @@ services:
   email-stub:
     extends: {file: compose.base.yaml, service: hardened}
     image: kabar/email-stub:0.7.0
+    pull_policy: never # anyone could publish an image of this name
     build: {context: ., target: email-stub, args: [COMMIT]}
     environment:
       EMAIL_STUB_JOURNAL: /data/journal # keeps the idempotency keys across restarts, but not the emails' content
@@ -62,6 +63,7 @@ services:
   order-service:
     extends: {file: compose.base.yaml, service: order-service}
     image: kabar/order-service:0.7.0
+    pull_policy: never
     build: {context: ., target: order-service, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *order-service-password
@@ -84,6 +86,7 @@ services:
   outbox-relay:
     extends: {file: compose.base.yaml, service: outbox-relay}
     image: kabar/outbox-relay:0.7.0
+    pull_policy: never
     build: {context: ., target: outbox-relay, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *outbox-relay-password
@@ -98,6 +101,7 @@ services:
   notification-service:
     extends: {file: compose.base.yaml, service: notification-service}
     image: kabar/notification-service:0.7.0
+    pull_policy: never
     build: {context: ., target: notification-service, args: [COMMIT, AOT_TRAINING]}
     environment:
       SPRING_DATASOURCE_PASSWORD: *notification-service-password
@@ -165,6 +169,7 @@ services:
   cli: # without Java, the kabar command and the chaos scripts run their commands here
     extends: {file: compose.base.yaml, service: hardened}
     image: kabar/cli:0.7.0
+    pull_policy: never
     build: {context: ., target: cli}
     profiles: [cli]
     restart: "no"

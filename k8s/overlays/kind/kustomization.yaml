@@ -54,6 +54,9 @@ secretGenerator: # for local use only
   - name: operator
     literals: [password=operator]
 patches:
+  - target: {kind: Deployment, name: order-service|outbox-relay|notification-service|email-stub}
+    patch: |- # k8s/kind/up.sh loads the images; anyone could publish others of these names
+      - {op: add, path: /spec/template/spec/containers/0/imagePullPolicy, value: Never}
   - target: {kind: Deployment, name: order-service|outbox-relay|notification-service}
     patch: |- # fits all pods and a rollout into the one free CPU of a two-CPU node
       - {op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 50m}

@@ -47,6 +47,33 @@ class ManifestWiringTest {
         .allSatisfy(it -> assertThat(it.image()).isEqualTo(ComposeFile.image(it.name())));
   }
 
+  /** Anyone could publish images of these names on Docker Hub. */
+  @Test
+  void onlyProductionPullsKabarsImages() {
+    assertThat(Stream.concat(deployables().stream(), Stream.of("cli")))
+        .allMatch(
+            name -> ComposeFile.service(name).path("pull_policy").asString("").equals("never"));
+    assertThat(neverPulled(Manifests.KIND)).containsExactlyInAnyOrderElementsOf(deployables());
+    assertThat(neverPulled(Manifests.PRODUCTION)).isEmpty();
+  }
+
+  private static Stream<String> neverPulled(String overlay) {
+    return Manifests.rendered(overlay).workloads().stream()
+        .filter(it -> it.container().path("imagePullPolicy").asString("").equals("Never"))
+        .map(Workload::name);
+  }
+
+  @Test
+  void productionRequestsTheScopeForPrivateMessages() {
+    assertThat(
+            Manifests.withSecrets(Manifests.PRODUCTION)
+                .workload("notification-service")
+                .environment())
+        .containsEntry(
+            "NOTIFICATION_ORDERS_OAUTH2_SCOPES",
+            "orders:read,orders:all,orders:correct,emails:secrets");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"order-service", "outbox-relay", "notification-service"})
   void portsAndProbesAreTheServicesOwn(String name) {
