@@ -2,7 +2,7 @@ package id.kabar.release;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import id.kabar.localstack.servers.Java;
 import id.kabar.testservers.ExternalProgram;
@@ -53,9 +53,11 @@ class InstallIT {
 
   @Test
   void cloneStartsWithTheFirstCommandOfTheReadme() throws Exception {
-    assumeTrue(
-        Files.exists(CHECKOUT.resolve(".git")),
-        "needs a Git repository: use `git clone` instead of a source archive");
+    if (!Files.exists(CHECKOUT.resolve(".git"))) {
+      String reason = "needs a Git repository: use `git clone` instead of a source archive";
+      System.out.println("SKIPPED: the start from a clone, which " + reason);
+      abort(reason);
+    }
     ExternalProgram.require("git");
     Matcher first = FIRST_COMMANDS.matcher(Files.readString(CHECKOUT.resolve("README.md")));
     assertThat(first.find()).isTrue();
@@ -85,7 +87,7 @@ class InstallIT {
   void archiveStartsForAUserWithoutMavenNetworkOrWriteAccess() throws Exception {
     boolean alone = run("unshare --net --mount ip link set lo up").code() == 0;
     if (!alone) {
-      System.out.println("release: not root, so the network was there, and the user not another");
+      System.out.println("SKIPPED: running as another user without a network, which requires root");
     }
 
     Run installed =

@@ -3,9 +3,11 @@ package id.kabar.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +55,26 @@ class NemesisIT {
         .containsPattern("confirmed, shipped and then paid, with an email for each: [1-9]");
   }
 
+  /** Random seeds may have no clock fault; this one shifts PostgreSQL and each service. */
+  @Test
+  @OnlyInProof(name = "schedules")
+  void wrongClocksViolateNoGuarantee() throws IOException, InterruptedException {
+    Run run = chaos(Map.of(), "90412", "1.2", "--only", "CLOCK");
+    if (run.output().contains("SKIPPED: clock faults")) {
+      throw ExternalProgram.missing("libfaketime is not installed");
+    }
+
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output())
+        .contains(
+            "reverted: clock of notification-service#1 +1 h",
+            "reverted: clock of order-service +1 h",
+            "reverted: clock of postgres +1 h",
+            "reverted: clock of outbox-relay#2 -1 h",
+            "Faults that were in place during requests: 4",
+            "all guarantees held");
+  }
+
   /**
    * The control: a provider that ignores keys makes second emails of lost answers. The seed begins
    * with a minute of them; {@code ScheduleTest} holds it to that.
@@ -66,14 +88,13 @@ class NemesisIT {
     assertThat(run.output()).contains("MAILED_TWICE (K-3)", "guarantees were violated");
   }
 
-  private static Run chaos(Map<String, String> more, String seed, String minutes)
+  private static Run chaos(Map<String, String> more, String seed, String minutes, String... options)
       throws IOException, InterruptedException {
     Map<String, String> environment = new HashMap<>(more);
     environment.put("KABAR_BUILD", "no"); // Maven has just done it
     String home = Path.of("target", "nemesis-" + seed).toAbsolutePath().toString();
-    Run run =
-        Script.run(
-            environment,
+    List<String> command =
+        new ArrayList<>(
             List.of(
                 "./kabar",
                 "--data",
@@ -84,8 +105,9 @@ class NemesisIT {
                 "--minutes",
                 minutes,
                 "--per-second",
-                PER_SECOND),
-            PATIENCE_SECONDS);
+                PER_SECOND));
+    command.addAll(List.of(options));
+    Run run = Script.run(environment, command, PATIENCE_SECONDS);
     System.out.println(run.output());
     return run;
   }

@@ -53,7 +53,7 @@ public final class ExternalProgram {
     if (Boolean.parseBoolean(System.getenv("KABAR_REQUIRE_PROGRAMS"))) {
       return new IllegalStateException(message);
     }
-    LogOnFailure.CONSOLE.println("Skipping a test: " + message);
+    LogOnFailure.CONSOLE.println("SKIPPED: a test, because " + message); // for ./kabar prove
     return new TestAbortedException(message);
   }
 

@@ -78,6 +78,12 @@ record Clocks(Path folder) {
   private static @Nullable Path library() {
     String named = System.getenv("KABAR_FAKETIME");
     if (named != null) {
+      // The dynamic linker ignores a missing library, so the faults would have no effect.
+      if (!Files.isRegularFile(Path.of(named))) {
+        throw new IllegalArgumentException(
+            "KABAR_FAKETIME is '%s', which is not a file. Set it to the path of libfaketimeMT.so.1, or unset it."
+                .formatted(named));
+      }
       return Path.of(named).toAbsolutePath();
     }
     try (Stream<Path> folders = Files.list(Path.of("/usr/lib"))) {

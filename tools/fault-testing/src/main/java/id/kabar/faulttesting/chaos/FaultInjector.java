@@ -63,13 +63,13 @@ final class FaultInjector implements AutoCloseable {
     stack.with(OUTBOX_RELAY, "RELAY_ROUTES_CHAOSPROBE", History.PROBE_TOPIC);
     clocks = Clocks.in(stack, stack.home().resolve("clocks"));
     if (clocks == null) {
-      live.accept("Skipping clock faults: Debian's libfaketime is not installed.");
+      live.accept("SKIPPED: clock faults, which require libfaketime");
     }
     try {
       disks(stack).forEach(Disk::mount);
       hasDisks = true;
     } catch (ServerFailed e) {
-      live.accept("Skipping disk faults, which require root: " + e.getMessage());
+      live.accept("SKIPPED: disk faults, which require root: " + e.getMessage());
     }
   }
 

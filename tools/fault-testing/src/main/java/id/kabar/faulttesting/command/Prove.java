@@ -2,6 +2,7 @@ package id.kabar.faulttesting.command;
 
 import static java.util.stream.Collectors.toMap;
 
+import id.kabar.faulttesting.command.ProofResult.Status;
 import id.kabar.localstack.Checkout;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
@@ -17,8 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,17 +30,10 @@ import picocli.CommandLine.Parameters;
     })
 public final class Prove implements Callable<Integer> {
 
-  /** Matches the result of a test class that was not skipped entirely. */
-  private static final Pattern TESTED =
-      Pattern.compile("Tests run: (\\d+), .*Skipped: (?!\\1,)\\d+, Time elapsed");
-
-  /** Matches the reason that a test prints when it is skipped. */
-  private static final Pattern NOT_POSSIBLE = Pattern.compile("(?m)^SKIPPED: (.*)$");
-
   /** Name, minutes on two cores, tests, and what they show. */
   private static final Map<String, Proof> PROOFS =
       """
-      schedules    | 16 | system-tests: NemesisIT           | up to three random faults at a time violate no guarantee; a provider that ignores keys is detected
+      schedules    | 19 | system-tests: NemesisIT           | up to three random faults at a time violate no guarantee; a provider that ignores keys is detected
       model        | 25 | model: ModelIT                    | 1,000 random sequences of reports, faults, restores and actions violate no guarantee
       crashes      | 11 | system-tests: NotificationCrashIT#consumersKilled* | consumers killed 100 times under load send each customer one email
       outage       |  3 | system-tests: ProviderOutageIT#whatOutlasts* | 2,000 events survive a provider outage, and each customer gets one email
@@ -147,18 +139,16 @@ public final class Prove implements Callable<Integer> {
     int code = process.waitFor();
     Duration took = Duration.ofNanos(System.nanoTime() - begun);
     String output = Files.readString(log, StandardCharsets.ISO_8859_1);
-    Matcher notPossible = NOT_POSSIBLE.matcher(output);
-    // Tests that were not found, or all skipped without a reason, have shown nothing.
-    boolean holds = code == 0 && (proof.tests().isEmpty() || TESTED.matcher(output).find());
-    if (code == 0 && !holds && notPossible.find()) {
-      table.row(proof.name(), "SKIPPED", "", notPossible.group(1));
-      return true;
+    ProofResult result = ProofResult.of(code, output, !proof.tests().isEmpty());
+    boolean holds = result.status() != Status.FAIL;
+    if (result.status() != Status.SKIPPED) {
+      table.row(
+          proof.name(),
+          result.status(),
+          String.format(Locale.ROOT, "%d:%02d", took.toMinutes(), took.toSecondsPart()),
+          holds ? proof.claim() : "see " + Checkout.find().sources().relativize(log));
     }
-    table.row(
-        proof.name(),
-        holds ? "PASS" : "FAIL",
-        String.format(Locale.ROOT, "%d:%02d", took.toMinutes(), took.toSecondsPart()),
-        holds ? proof.claim() : "see " + Checkout.find().sources().relativize(log));
+    result.skipped().forEach(reason -> table.row(proof.name(), Status.SKIPPED, "", reason));
     return holds;
   }
 }
