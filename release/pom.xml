@@ -14,6 +14,7 @@
 
 	<properties>
 		<name>kabar-${project.version}</name>
+		<starter>kabar-spring-boot-starter-${project.version}</starter>
 		<maven.test.skip>false</maven.test.skip> <!-- the installation is tried here alone -->
 	</properties>
 
@@ -146,7 +147,7 @@
 						<configuration>
 							<target>
 								<sync todir="${project.build.directory}/files" overwrite="true">
-									<fileset dir="${project.basedir}/.." includes="Dockerfile,docker/*,compose.yaml,compose.base.yaml,compose.webhooks.yaml,k8s/**,docs/**,examples/**,integrations/**/README.md,integrations/*/*.png,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"
+									<fileset dir="${project.basedir}/.." includes="Dockerfile,docker/*,compose.yaml,compose.base.yaml,compose.webhooks.yaml,k8s/**,docs/**,examples/**,integrations/**/README.md,integrations/*/*.png,CHANGELOG.md,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"
 										excludes="**/node_modules/**,**/target/**"/>
 								</sync>
 								<exec executable="${java.home}/bin/java" failonerror="true">
@@ -173,6 +174,7 @@
 						</configuration>
 					</execution>
 					<execution>
+						<!-- Puts the packages beside the archives. .ci/release publishes the files that have a checksum -->
 						<id>checksums</id>
 						<phase>package</phase>
 						<goals>
@@ -180,12 +182,18 @@
 						</goals>
 						<configuration>
 							<target>
+								<copy todir="${project.build.directory}" flatten="true" overwrite="true">
+									<filelist dir="${project.build.directory}/files/integrations"
+										files="django/kabar_mail-${project.version}-py3-none-any.whl,php/kabar-mailer-${project.version}.zip,woocommerce/kabar-emails.zip"/>
+									<filelist dir="${project.basedir}/../integrations/spring/target" files="${starter}.jar,${starter}-sources.jar,${starter}-javadoc.jar"/>
+								</copy>
+								<delete dir="${project.build.directory}/checksums"/>
 								<checksum algorithm="SHA-256" pattern="{0}  {1}" todir="${project.build.directory}/checksums" forceoverwrite="true">
-									<fileset dir="${project.build.directory}" includes="${name}.tar.gz,${name}.zip,${name}.cdx.json"/>
+									<fileset dir="${project.build.directory}" includes="kabar*-${project.version}.*,kabar*-${project.version}-*,kabar-emails.zip" excludes="*.sha256"/>
 								</checksum>
 								<concat destfile="${project.build.directory}/${name}.sha256" fixlastline="true">
 									<sort>
-										<fileset dir="${project.build.directory}/checksums" includes="${name}.*"/>
+										<fileset dir="${project.build.directory}/checksums"/>
 									</sort>
 								</concat>
 							</target>

@@ -44,6 +44,15 @@ jobs:
           [ "$(id -u)" = 0 ] || root=(sudo --preserve-env --set-home env "PATH=$PATH")
           "${root[@]}" git config --system --add safe.directory '*'
           "${root[@]}" .ci/run "$STAGE"
+      - if: inputs.stage == 'release' && github.ref_type == 'tag' # for release.yml
+        uses: actions/upload-artifact@v6
+        with:
+          name: release
+          path: release/target/kabar*
+          if-no-files-found: error
+          compression-level: 0
+          overwrite: true # when the job is repeated
+          retention-days: 7
       - if: failure()
         uses: actions/upload-artifact@v6
         with:

@@ -11,10 +11,21 @@
 	</parent>
 
 	<artifactId>kabar-spring-boot-starter</artifactId>
+	<name>Kabar Spring Boot Starter</name>
 	<description>A JavaMailSender that writes to kabar_outbox in the application's transaction.</description>
+	<url>${repository.url}</url>
+	<scm>
+		<connection>scm:git:${repository.url}.git</connection>
+		<developerConnection>scm:git:${repository.url}.git</developerConnection>
+		<url>${repository.url}</url>
+	</scm>
 
 	<properties>
 		<java.version>17</java.version>
+		<!-- The published POM omits url and scm unless the profile "on-github" knows the address -->
+		<repository.url/>
+		<repository.elements>remove</repository.elements>
+		<maven.buildNumber.skip>true</maven.buildNumber.skip> <!-- it requires a valid scm, and the jar names no commit -->
 	</properties>
 
 	<dependencies>
@@ -80,6 +91,12 @@
 				<artifactId>flatten-maven-plugin</artifactId>
 				<configuration>
 					<flattenMode>defaults</flattenMode>
+					<pomElements>
+						<name>resolve</name>
+						<description>resolve</description>
+						<url>${repository.elements}</url>
+						<scm>${repository.elements}</scm>
+					</pomElements>
 				</configuration>
 			</plugin>
 			<plugin>
@@ -130,4 +147,55 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<id>on-github</id>
+			<activation>
+				<property>
+					<name>env.GITHUB_REPOSITORY</name>
+				</property>
+			</activation>
+			<properties>
+				<repository.url>${env.GITHUB_SERVER_URL}/${env.GITHUB_REPOSITORY}</repository.url>
+				<repository.elements>resolve</repository.elements>
+			</properties>
+		</profile>
+		<profile>
+			<!-- Maven Central requires the sources and the Javadoc -->
+			<id>release</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-source-plugin</artifactId>
+						<executions>
+							<execution>
+								<goals>
+									<goal>jar-no-fork</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-javadoc-plugin</artifactId>
+						<configuration>
+							<doclint>all,-missing</doclint>
+							<detectOfflineLinks>false</detectOfflineLinks>
+							<quiet>true</quiet>
+							<additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+						</configuration>
+						<executions>
+							<execution>
+								<goals>
+									<goal>jar</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+	</profiles>
 </project>

@@ -135,12 +135,13 @@ class CiScriptsTest {
     assertThat(run.output()).contains(message);
   }
 
-  @Test
-  void workflowRunsEveryDefaultStage() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"ci.yml", "release.yml"})
+  void workflowRunsEveryDefaultStage(String workflow) throws Exception {
     String stages = shell(".ci/run --help | sed -n 's/^Default stages: *//p'").output().strip();
 
     assertThat(stages).contains("slow").doesNotContain("proofs");
-    assertThat(Script.CHECKOUT.resolve(".github/workflows/ci.yml"))
+    assertThat(Script.CHECKOUT.resolve(".github/workflows", workflow))
         .content()
         .contains("stage: [" + stages.replace(" ", ", ") + "]");
   }
