@@ -1403,6 +1403,13 @@ CREATE TABLE public.incident (
     failure text
 );
 
+-- At most one row: when `kabar backup` last succeeded. Without it, no backup is expected.
+CREATE TABLE public.last_backup (
+    only_row boolean DEFAULT true NOT NULL,
+    completed_at timestamp with time zone NOT NULL,
+    CONSTRAINT last_backup_only_row_check CHECK (only_row)
+);
+
 -- When the provider's records are next searched for an email with an unknown outcome.
 CREATE TABLE public.message_search (
     event_id uuid NOT NULL,
@@ -1674,6 +1681,9 @@ ALTER TABLE ONLY public.inbox
 
 ALTER TABLE ONLY public.incident
     ADD CONSTRAINT incident_pkey PRIMARY KEY (alert);
+
+ALTER TABLE ONLY public.last_backup
+    ADD CONSTRAINT last_backup_pkey PRIMARY KEY (only_row);
 
 ALTER TABLE ONLY public.ledger_checkpoint
     ADD CONSTRAINT ledger_checkpoint_pkey PRIMARY KEY (only_row);
