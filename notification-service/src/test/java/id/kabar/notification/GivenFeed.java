@@ -95,7 +95,7 @@ public final class GivenFeed implements AutoCloseable {
       return Map.of("orderIds", List.of(), "next", Instant.now());
     }
     if (uri.startsWith("/shop-outbox")) {
-      return Map.of();
+      return Map.of("enabled", false, "waiting", 0, "late", false, "failed", 0, "rows", List.of());
     }
     if (uri.contains("after=")) {
       long read = Math.max(0, Long.parseLong(uri.replaceFirst(".*after=", "")) - FIRST_POSITION);

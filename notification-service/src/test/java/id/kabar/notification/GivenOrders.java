@@ -34,6 +34,19 @@ import tools.jackson.databind.node.ObjectNode;
 /** An order-service that knows some orders, all of the same customer, and requested emails. */
 public final class GivenOrders {
 
+  /** The response of an order-service that reads no shop's outbox. */
+  public static final String NO_SHOP_OUTBOX =
+      "{\"enabled\":false,\"waiting\":0,\"late\":false,\"failed\":0,\"rows\":[]}";
+
+  private static final Map<String, String> EMPTY_LISTS =
+      Map.of(
+          "/orders", "{\"orders\":[]}",
+          "/emails", "{\"emails\":[]}",
+          "/events/[^/]+/attachments", "{\"attachments\":[]}",
+          "/corrected-orders", "{\"next\":\"1970-01-01T00:00:00Z\"}",
+          "/rejected-reports", "{\"open\":0,\"reports\":[]}",
+          "/shop-outbox", NO_SHOP_OUTBOX);
+
   private static final Instant PAID_AT = Instant.parse("2026-11-30T10:15:30.123456Z");
 
   private final GivenDirectory directory = new GivenDirectory();
@@ -50,8 +63,9 @@ public final class GivenOrders {
   public GivenOrders() {
     server.start();
     server.stubFor(get(anyUrl()).atPriority(10).willReturn(okJson("{}").withStatus(404)));
-    server.stubFor(
-        get(urlPathEqualTo("/orders")).atPriority(9).willReturn(okJson("{\"orders\":[]}")));
+    EMPTY_LISTS.forEach(
+        (path, body) ->
+            server.stubFor(get(urlPathMatching(path)).atPriority(9).willReturn(okJson(body))));
     server.stubFor(post(urlPathMatching("/orders/.*/corrections")).willReturn(okJson("{}")));
     server.stubFor(post(urlPathMatching("/emails/.*/recipients")).willReturn(noContent()));
     server.stubFor(post(urlPathMatching("/email-outcomes(/attention)?")).willReturn(noContent()));

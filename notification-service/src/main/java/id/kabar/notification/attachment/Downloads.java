@@ -136,11 +136,7 @@ public class Downloads {
             "the message has expired (orders.attachments.retention); request the email again with a new key");
       }
       throw e.status() == 404
-          ? orders.notFound(
-              event,
-              mime
-                  ? "MIME messages require order-service 0.6.0; upgrade it"
-                  : "messages require order-service 0.5.0; upgrade it")
+          ? orders.notFound(event, "message")
           : new OrderLookupFailed("Waiting for the message: " + e.getMessage(), false);
     }
   }
@@ -153,11 +149,7 @@ public class Downloads {
       if (missing.status() != 404) {
         throw missing;
       }
-      try {
-        return inForm(event, !mime, timeout);
-      } catch (OrderServiceException e) {
-        throw e.status() == 410 ? e : missing;
-      }
+      return inForm(event, !mime, timeout);
     }
   }
 
@@ -210,7 +202,7 @@ public class Downloads {
     return client.get(byte[].class, timeout, "/events/{event}/attachments/{index}", event, index);
   }
 
-  /** HTTP 404 is temporary: it comes from an instance of 0.2.0, or the next listing is empty. */
+  /** HTTP 404 is temporary: if the files are lost, the next listing is empty. */
   private static Download failed(OrderServiceException e) {
     if (ERASED.equals(e.problem())) {
       return new CustomerErased();

@@ -122,7 +122,7 @@ public class CorrectedOrders {
     // Read first: otherwise a correction in between would appear to be lost.
     Optional<Confirmed> known = confirmed(numberOrId);
     ObjectNode fields = request.get();
-    if (fields.hasNonNull("addressState") // version 0.3.0 has none
+    if (fields.hasNonNull("addressState")
         && !fields.path("customerEmail").asString("").equals(OrderService.ERASED)) {
       var state = JsonMapper.shared().treeToValue(fields.get("addressState"), AddressState.class);
       if (state.correctionFailed()) {
@@ -270,7 +270,7 @@ public class CorrectedOrders {
   private Received request() {
     try {
       Page page =
-          client.get(
+          client.list(
               Page.class,
               TIMEOUT,
               "/corrected-orders?since={since}&limit={limit}",
@@ -285,7 +285,7 @@ public class CorrectedOrders {
       return Boolean.TRUE.equals(page.more()) ? Received.PART : Received.ALL;
     } catch (OrderServiceException e) {
       requestAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
-      return e.status() == 404 ? Received.ALL : Received.NOTHING; // version 0.2.0 keeps no list
+      return Received.NOTHING;
     }
   }
 

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What order-service has recorded about an order. Version 0.2.0 returns only the events. */
+/** What order-service has recorded about an order. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record OrderActivity(
     List<OrderEvent> events,

@@ -32,9 +32,7 @@ public class OrderDirectory {
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Matches(List<Match> matches, List<RejectedReport> rejectedReports, boolean more) {}
 
-  /**
-   * An order, or a requested email if it has a kind and a key. Version 0.5.0 returns no event id.
-   */
+  /** An order, or a requested email if it has a kind and a key. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Match(
       UUID id,
@@ -84,10 +82,7 @@ public class OrderDirectory {
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record FormerAddress(@Nullable String address, Instant until) {}
 
-  /**
-   * A requested email goes to its order's customer, or to a recipient of its own. Version 0.5.0
-   * omits the last three fields.
-   */
+  /** A requested email goes to its order's customer, or to a recipient of its own. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record EmailRecipient(
       UUID eventId,
@@ -119,7 +114,7 @@ public class OrderDirectory {
 
   /** Throws {@link OrderServiceException} with the status 400 if the text is invalid. */
   public Matches search(String text) {
-    return get(Matches.class, SEARCH_TIMEOUT, "/search?q={text}", text);
+    return client.list(Matches.class, SEARCH_TIMEOUT, "/search?q={text}", text);
   }
 
   /** Takes the ids of orders and the event ids of requested emails. */
@@ -127,7 +122,8 @@ public class OrderDirectory {
     var all = new Recipients(new ArrayList<>(), new ArrayList<>());
     for (List<UUID> part : ids.stream().gather(Gatherers.windowFixed(IDS_PER_REQUEST)).toList()) {
       String list = part.stream().map(UUID::toString).collect(joining(","));
-      Recipients found = get(Recipients.class, LIST_TIMEOUT, "/search/recipients?ids={ids}", list);
+      Recipients found =
+          client.list(Recipients.class, LIST_TIMEOUT, "/search/recipients?ids={ids}", list);
       all.orders().addAll(found.orders());
       all.emails().addAll(found.emails());
     }
@@ -135,16 +131,6 @@ public class OrderDirectory {
   }
 
   public RejectedReports rejectedReports() {
-    return get(RejectedReports.class, LIST_TIMEOUT, "/rejected-reports");
-  }
-
-  private <T> T get(Class<T> type, Duration timeout, String path, Object... variables) {
-    try {
-      return client.get(type, timeout, path, variables);
-    } catch (OrderServiceException e) {
-      throw e.status() == 404
-          ? new OrderServiceException(404, "order-service is older than 0.3.0; upgrade it")
-          : e;
-    }
+    return client.list(RejectedReports.class, LIST_TIMEOUT, "/rejected-reports");
   }
 }

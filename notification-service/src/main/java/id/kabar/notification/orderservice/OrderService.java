@@ -79,8 +79,7 @@ public class OrderService {
   public ObjectNode secretFields(UUID event) {
     ObjectNode fields =
         find(ObjectNode.class, SEND_TIMEOUT, "/emails/{event}/secret", event)
-            .orElseThrow(
-                () -> notFound(event, "secret emails require order-service 0.4.0; upgrade it"));
+            .orElseThrow(() -> notFound(event, "secret data"));
     if (!fields.has("details") && !fields.path("customerEmail").asString("").equals(ERASED)) {
       // The clocks differ, and the next claim finds it expired too.
       throw new OrderLookupFailed("the secret has expired in order-service", false);
@@ -88,10 +87,14 @@ public class OrderService {
     return fields;
   }
 
-  /** Explains HTTP 404 for a part of an email: order-service has lost the email, or is too old. */
-  public OrderLookupFailed notFound(UUID event, String ifTooOld) {
+  /** Explains HTTP 404 for a part of an email, which is permanent only if the email is lost. */
+  public OrderLookupFailed notFound(UUID event, String part) {
     return find(RequestedEmail.class, SEND_TIMEOUT, "/emails/{event}", event).isPresent()
-        ? new OrderLookupFailed(ifTooOld, false)
+        ? new OrderLookupFailed(
+            "order-service has the email, but its "
+                + part
+                + " was not found; check any proxy at notification.orders.url",
+            false)
         : lost();
   }
 
@@ -103,8 +106,9 @@ public class OrderService {
 
   /** An order that was lost in a failover and reported again has a new id. */
   private Optional<UUID> reportedAgain(String number, UUID event) {
-    return get(Orders.class, SEND_TIMEOUT, "/orders?orderNumber={number}", number).orders().stream()
-        .filter(each -> number.equals(each.orderNumber()))
+    return list(Orders.class, SEND_TIMEOUT, "/orders?orderNumber={number}", number)
+        .orders()
+        .stream()
         .map(Order::id)
         .filter(order -> hasEvent(order, event))
         .findFirst();
@@ -131,7 +135,7 @@ public class OrderService {
         .orElseGet(() -> get(OrderActivity.class, TIMEOUT, "/emails/{email}/events", aggregate));
   }
 
-  /** Returns the requested email with this id or event id. Version 0.2.0 has none. */
+  /** Returns the requested email with this id or event id. */
   public Optional<RequestedEmail> email(UUID id) {
     return find(RequestedEmail.class, TIMEOUT, "/emails/{email}", id);
   }
@@ -151,12 +155,14 @@ public class OrderService {
     return searchEmails("to", address);
   }
 
-  /** No email has a value that order-service rejects, and version 0.2.0 has no emails. */
+  /** No email has a value that order-service rejects. */
   private List<RequestedEmail> searchEmails(String parameter, String value) {
     try {
-      return client.get(Emails.class, TIMEOUT, "/emails?" + parameter + "={value}", value).emails();
+      return client
+          .list(Emails.class, TIMEOUT, "/emails?" + parameter + "={value}", value)
+          .emails();
     } catch (OrderServiceException e) {
-      if (e.status() == 400 || e.status() == 404) {
+      if (e.status() == 400) {
         return List.of();
       }
       throw lookupFailed(e);
@@ -173,37 +179,29 @@ public class OrderService {
         || event.stored().visibility().isConfidential()) {
       return List.of();
     }
-    return find(Attachments.class, TIMEOUT, "/events/{event}/attachments", event.eventId())
-        .map(Attachments::attachments)
-        .orElse(List.of());
+    return list(Attachments.class, TIMEOUT, "/events/{event}/attachments", event.eventId())
+        .attachments();
   }
 
   /** Returns the open rejected reports of an order number, or all of them. */
   public RejectedReports rejectedReports(@Nullable String orderNumber) {
-    Optional<RejectedReports> found =
-        orderNumber == null
-            ? findRejectedReports()
-            : find(
-                RejectedReports.class,
-                TIMEOUT,
-                "/rejected-reports?orderNumber={number}",
-                orderNumber);
-    return found.orElse(new RejectedReports(0, List.of())); // version 0.2.0 keeps none
+    return orderNumber == null
+        ? list(RejectedReports.class, TIMEOUT, "/rejected-reports")
+        : list(
+            RejectedReports.class, TIMEOUT, "/rejected-reports?orderNumber={number}", orderNumber);
   }
 
   /** Returns the waiting and failed rows of the shop's outbox. */
   public ShopOutbox shopOutbox() {
-    return findShopOutbox().orElse(ShopOutbox.NONE); // version 0.2.0 reads none
+    return list(ShopOutbox.class, TIMEOUT, "/shop-outbox");
   }
 
-  /** Empty after HTTP 404, which may come from version 0.2.0 or from a proxy. */
   public Optional<RejectedReports> findRejectedReports() {
-    return find(RejectedReports.class, TIMEOUT, "/rejected-reports");
+    return Optional.of(rejectedReports(null));
   }
 
-  /** Empty after HTTP 404, which may come from version 0.2.0 or from a proxy. */
   public Optional<ShopOutbox> findShopOutbox() {
-    return find(ShopOutbox.class, TIMEOUT, "/shop-outbox");
+    return Optional.of(shopOutbox());
   }
 
   /** Changes the order's address on behalf of an operator. Repeating the call changes nothing. */
@@ -218,8 +216,6 @@ public class OrderService {
             new OrderLookupFailed(
                 "order-service returned HTTP 403; to correct addresses, grant notification-service's API key or token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
                 false);
-        case 404 ->
-            new OrderLookupFailed("order-service has no such order, or is older than 0.3.0", true);
         case 409 ->
             Problems.of(
                 HttpStatus.CONFLICT,
@@ -232,8 +228,8 @@ public class OrderService {
 
   /**
    * Records where a requested email is sent again, so that search and erasure find it by that
-   * address. The email is also sent if order-service is too old or the credential too narrow for
-   * it.
+   * address. The email is also sent if order-service has lost it, or the credential lacks the
+   * scope.
    */
   public void addRecipient(UUID email, String address) {
     try {
@@ -246,7 +242,7 @@ public class OrderService {
                 HttpStatus.CONFLICT, "customer-erased", "The recipient has just been erased.");
         case 403, 404 ->
             log.warn(
-                "Search and erasure will not find email {} by the address of its resend: that requires order-service 0.4.0 and the scope orders:correct",
+                "Search and erasure will not find email {} by the address of its resend: order-service has no such email, or this service lacks the scope orders:correct",
                 email);
         default -> throw lookupFailed(e);
       }
@@ -255,12 +251,8 @@ public class OrderService {
 
   /** Returns the order with the shop's own number, if there is one. */
   public List<Order> ordersByNumber(String number) {
-    // 0.1.0 ignores the parameter and lists all orders.
     return search(
-            "orderNumber", number, "orderNumber: must be an order number, such as INV/2026/0042")
-        .stream()
-        .filter(order -> number.equals(order.orderNumber()))
-        .toList();
+        "orderNumber", number, "orderNumber: must be an order number, such as INV/2026/0042");
   }
 
   public Order order(UUID order) {
@@ -276,7 +268,9 @@ public class OrderService {
   /** The operator typed the value, so HTTP 400 means a mistake in it, not an outage. */
   private List<Order> search(String parameter, String value, String ifRejected) {
     try {
-      return client.get(Orders.class, TIMEOUT, "/orders?" + parameter + "={value}", value).orders();
+      return client
+          .list(Orders.class, TIMEOUT, "/orders?" + parameter + "={value}", value)
+          .orders();
     } catch (OrderServiceException e) {
       throw e.status() == 400 ? Problems.badRequest(ifRejected) : lookupFailed(e);
     }
@@ -285,6 +279,14 @@ public class OrderService {
   private <T> T get(Class<T> type, Duration timeout, String path, Object variable) {
     try {
       return client.get(type, timeout, path, variable);
+    } catch (OrderServiceException e) {
+      throw lookupFailed(e);
+    }
+  }
+
+  private <T> T list(Class<T> type, Duration timeout, String path, Object... variables) {
+    try {
+      return client.list(type, timeout, path, variables);
     } catch (OrderServiceException e) {
       throw lookupFailed(e);
     }

@@ -101,6 +101,24 @@ public class OrderServiceClient {
     return read(response -> response.requiredBody(type), timeout, uriTemplate, variables);
   }
 
+  /**
+   * As {@link #get}, for a list. order-service returns an empty list instead of HTTP 404, so that
+   * status is a temporary failure here.
+   */
+  public <T> T list(Class<T> type, Duration timeout, String uriTemplate, Object... variables) {
+    return read(
+        response -> {
+          try {
+            return response.requiredBody(type);
+          } catch (OrderServiceException e) {
+            throw e.status() == 404 ? notOrderService() : e;
+          }
+        },
+        timeout,
+        uriTemplate,
+        variables);
+  }
+
   /** As {@link #get}, for bytes. The media type distinguishes them from a proxy's own page. */
   public byte[] download(
       String mediaType, Duration timeout, String uriTemplate, Object... variables) {
@@ -217,6 +235,11 @@ public class OrderServiceClient {
         0, "the URL of order-service is not configured; set notification.orders.url");
   }
 
+  private static OrderServiceException notOrderService() {
+    return new OrderServiceException(
+        0, "HTTP 404 from a server that is not order-service; check notification.orders.url");
+  }
+
   /** Omits the exception's message: a JSON parser quotes the body, which contains customer data. */
   private static String describe(RuntimeException unreadable) {
     return switch (NestedExceptionUtils.getMostSpecificCause(unreadable)) {
@@ -259,8 +282,7 @@ public class OrderServiceClient {
     MediaType type = response.getHeaders().getContentType();
     if (status == 404 && (type == null || !type.getSubtype().endsWith("json"))) {
       // A proxy's 404 must not count as "no such order", which fails an email permanently.
-      return new OrderServiceException(
-          0, "HTTP 404 from a server that is not order-service; check notification.orders.url");
+      return notOrderService();
     }
     String advice =
         switch (status) {

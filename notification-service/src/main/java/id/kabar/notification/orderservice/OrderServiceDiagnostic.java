@@ -39,7 +39,7 @@ class OrderServiceDiagnostic implements Diagnostic {
               "Set notification.orders.url."));
     }
     try {
-      orders.get(JsonNode.class, TIMEOUT, "/orders?limit=1");
+      orders.list(JsonNode.class, TIMEOUT, "/orders?limit=1");
       return List.of(
           orders.isForbidden(TIMEOUT, "/emails/" + new UUID(0, 0) + "/secret")
               ? withoutSecrets()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the table cannot be read; the counts are then unknown
  * @param late whether a row has waited too long
  * @param rows the oldest 100 failed and the oldest 100 waiting rows
- * @param keepsOutcomes whether the table has the column {@code outcome}; null from version 0.4.0
+ * @param keepsOutcomes whether the table has the column {@code outcome}
  * @param keepsChanges whether it has all of support's corrections and erasures
  * @param recovered the reports, corrections and erasures that the responding instance has recovered
  */
@@ -36,9 +36,6 @@ public record ShopOutbox(
   /** A restore may have lost reports of this period that Kabar can neither recover nor name. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record UncheckedPeriod(Instant from, Instant to) {}
-
-  static final ShopOutbox NONE =
-      new ShopOutbox(false, null, 0, null, false, 0, null, List.of(), null, false, false, null);
 
   /** A waiting or failed row, without its payload. */
   @JsonIgnoreProperties(ignoreUnknown = true)

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Posts which emails need a person, in their own requests, which order-service 0.5.0 rejects. */
+/** Posts which emails need a person to order-service, for the rows of the shop's outbox. */
 @Component
 class AttentionOutcomes {
 
@@ -72,7 +72,7 @@ class AttentionOutcomes {
     } catch (OrderServiceException | DataAccessException | TransactionException e) {
       if (!failing) {
         log.warn(
-            "Failed to post which emails need a person, which requires order-service 0.6.0 and the scope orders:correct; retrying: {}",
+            "Failed to post which emails need a person, which requires the scope orders:correct; retrying: {}",
             e instanceof OrderServiceException rejected && rejected.status() != 0
                 ? "HTTP " + rejected.status()
                 : Reconciler.causeOf(e));

@@ -25,7 +25,7 @@ class FeedClient {
   }
 
   FeedPage page(long after) {
-    return get(FeedPage.class, "/events?limit=1000&after={after}", after);
+    return orders.list(FeedPage.class, TIMEOUT, "/events?limit=1000&after={after}", after);
   }
 
   /** Omits events that the feed no longer lists. */
@@ -35,7 +35,8 @@ class FeedClient {
         .gather(Gatherers.windowFixed(MAX_IDS))
         .flatMap(
             some ->
-                get(States.class, "/events/states?ids={ids}", String.join(",", some))
+                orders
+                    .list(States.class, TIMEOUT, "/events/states?ids={ids}", String.join(",", some))
                     .events()
                     .stream())
         .toList();
@@ -50,18 +51,6 @@ class FeedClient {
         return Optional.empty();
       }
       throw e;
-    }
-  }
-
-  private <T> T get(Class<T> type, String uri, Object variable) {
-    try {
-      return orders.get(type, TIMEOUT, uri, variable);
-    } catch (OrderServiceException e) {
-      throw e.status() == 404
-          ? new OrderServiceException(
-              404,
-              "order-service has no event feed (HTTP 404); upgrade it to 0.2.0 or check notification.orders.url")
-          : e;
     }
   }
 }

@@ -50,7 +50,7 @@ class FinishedEmails {
     } catch (OrderServiceException e) {
       if (!failing) {
         log.warn(
-            "Failed to post the outcomes of emails, which requires order-service 0.5.0 and the scope orders:correct; retrying: {}",
+            "Failed to post the outcomes of emails, which requires the scope orders:correct; retrying: {}",
             e.status() == 0 ? e.getMessage() : "HTTP " + e.status());
       }
       failing = true;

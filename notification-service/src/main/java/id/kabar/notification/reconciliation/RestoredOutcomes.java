@@ -41,15 +41,11 @@ class RestoredOutcomes {
   private static final String FINISH =
       "update outcome_recovery set wanted_at = null, read_on = ledger_server() where wanted_at::text || ledger_server() = :wanted";
 
-  /** order-service 0.5.0 returns no {@code attention}. */
-  private record Page(
-      List<Outcome> outcomes, @Nullable List<Attention> attention, @Nullable Long next) {
+  private record Page(List<Outcome> outcomes, List<Attention> attention, @Nullable Long next) {
 
     List<Outcome> all() {
       List<Outcome> all = new ArrayList<>(outcomes);
-      if (attention != null) {
-        attention.forEach(it -> all.add(new Outcome(it.eventId(), "attention " + it.reason())));
-      }
+      attention.forEach(it -> all.add(new Outcome(it.eventId(), "attention " + it.reason())));
       return all;
     }
   }
@@ -92,7 +88,7 @@ class RestoredOutcomes {
     Long after = Boolean.TRUE.equals(table.keepsOutcomes()) ? 0L : null;
     while (after != null) {
       Page page =
-          client.get(Page.class, Duration.ofSeconds(10), "/email-outcomes?after={id}", after);
+          client.list(Page.class, Duration.ofSeconds(10), "/email-outcomes?after={id}", after);
       transaction.executeWithoutResult(
           _ -> {
             // An email is either in the inbox now, or its trigger will see these outcomes.

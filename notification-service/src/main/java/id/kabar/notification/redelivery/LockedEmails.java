@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toMap;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
-import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.EmailStatuses;
@@ -56,7 +55,7 @@ class LockedEmails {
 
   /** Runs the action in a transaction; {@code email} is the one whose ledger row it may change. */
   void withEvents(UUID order, @Nullable UUID email, Consumer<List<EmailFacts>> action) {
-    run(order, email, activityOf(order), action);
+    run(order, email, orders.activity(order), action);
   }
 
   /** The same without a request to order-service. */
@@ -85,19 +84,5 @@ class LockedEmails {
           action.accept(
               statuses.facts(activity, queries.of(order, activity.events()), attachments));
         });
-  }
-
-  private OrderActivity activityOf(UUID order) {
-    try {
-      return orders.activity(order);
-    } catch (OrderLookupFailed e) {
-      if (!e.isPermanent()) {
-        throw e;
-      }
-      orders.order(order); // throws if the order is missing, rather than the route
-      throw new OrderLookupFailed(
-          "Sending an email again requires order-service 0.2.0 or later. Retry after its upgrade.",
-          false);
-    }
   }
 }

@@ -144,11 +144,14 @@ class DownloadsTest {
         .isInstanceOf(UnreadableRecord.class);
 
     files.message(event, okJson("{}").withStatus(404));
+    files.mime(event, okJson("{}").withStatus(404));
     SERVER.stubFor(get("/emails/" + event).willReturn(okJson("{}").withStatus(404)));
     assertThat(failureOfMessage().isPermanent()).isTrue();
 
     SERVER.stubFor(get("/emails/" + event).willReturn(okJson("{}")));
-    assertThat(failureOfMessage()).hasMessageContaining("0.5.0").matches(e -> !e.isPermanent());
+    assertThat(failureOfMessage())
+        .hasMessageContaining("has the email")
+        .matches(e -> !e.isPermanent());
   }
 
   @Test

@@ -146,11 +146,12 @@ class CorrectedOrdersIT {
   }
 
   @Test
-  void versionWithoutAListDoesNotHoldEmailsAfterARestore() {
+  void notFoundResponseHoldsEmailsAfterARestore() {
+    startInstance();
     restoreNotifications();
     respond(okJson("{}").withStatus(404));
 
-    assertThat(startInstance().refreshIfStale()).isTrue();
+    assertThatThrownBy(startInstance()::requireCurrent).hasMessageContaining("HTTP 404");
   }
 
   @Test

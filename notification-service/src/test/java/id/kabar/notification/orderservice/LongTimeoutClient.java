@@ -24,6 +24,11 @@ public class LongTimeoutClient extends OrderServiceClient {
   }
 
   @Override
+  public <T> T list(Class<T> type, Duration timeout, String uriTemplate, Object... variables) {
+    return super.list(type, TIMEOUT, uriTemplate, variables);
+  }
+
+  @Override
   public void post(Object body, Duration timeout, String uriTemplate, Object... variables) {
     super.post(body, TIMEOUT, uriTemplate, variables);
   }

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -162,12 +163,28 @@ class OrderServiceTest {
   }
 
   @Test
-  void findsNoCountsInTheNotFoundResponseOfAProxy() {
+  void notFoundIsTemporaryForAListAndPermanentForOneOrder() {
     orderService.stubFor(
         get(anyUrl()).willReturn(notFound().withHeader("Content-Type", "application/json")));
 
-    assertThat(orders().findRejectedReports()).isEmpty();
-    assertThat(orders().findShopOutbox()).isEmpty();
+    OrderService orders = orders();
+    List<ThrowingCallable> lists =
+        List.of(
+            orders::shopOutbox,
+            () -> orders.rejectedReports(null),
+            () -> orders.rejectedReports("1042"),
+            () -> orders.ordersByNumber("1042"),
+            () -> orders.ordersOf("ani@example.com"),
+            () -> orders.emailsByKey("1042"));
+
+    assertThat(lists)
+        .allSatisfy(
+            list ->
+                assertThatThrownBy(list)
+                    .hasMessageContainingAll("HTTP 404", "notification.orders.url")
+                    .hasFieldOrPropertyWithValue("permanent", false));
+    assertThatThrownBy(() -> orders.order(ORDER)).hasFieldOrPropertyWithValue("permanent", true);
+    assertThat(orders.email(EVENT)).isEmpty();
   }
 
   private OrderService orders() {

@@ -2,17 +2,20 @@ package id.kabar.notification.reconciliation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.GivenOrders;
 import id.kabar.notification.RunningService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class ShopOutboxReportIT extends RunningService {
 
   @AfterEach
-  void removeTheRoute() {
-    ORDERS.shopOutbox(404, "{}");
+  void removeTheOutbox() {
+    ORDERS.shopOutbox(200, GivenOrders.NO_SHOP_OUTBOX);
   }
 
   @Test
@@ -30,16 +33,17 @@ class ShopOutboxReportIT extends RunningService {
   }
 
   @Test
-  void orderServiceWithoutTheRouteHasNoShopOutbox() {
+  void orderServiceWithoutAShopOutboxIsNoProblem() {
     assertThat(shopOutbox().get("enabled").asBoolean()).isFalse();
     assertThat(shopOutbox().hasNonNull("problem")).isFalse();
   }
 
-  @Test
-  void failedRequestIsAProblem() {
-    ORDERS.shopOutbox(400, "{}");
+  @ParameterizedTest
+  @ValueSource(ints = {400, 404})
+  void failedRequestIsAProblem(int status) {
+    ORDERS.shopOutbox(status, "{}");
 
-    assertThat(shopOutbox().get("problem").asString()).contains("HTTP 400");
+    assertThat(shopOutbox().get("problem").asString()).contains("HTTP " + status);
   }
 
   private JsonNode shopOutbox() {

@@ -280,6 +280,8 @@ class ShopOutcomesIT {
     store.enqueue(email);
     rewind();
     store.run("update ledger_checkpoint set lost_until = null");
+    orders.stubFor(get("/shop-outbox").willReturn(okJson("{}").withStatus(404)));
+    restored.read();
     table("\"problem\":\"unreachable\"");
 
     restored.read();
@@ -716,7 +718,7 @@ class ShopOutcomesIT {
   /** The email's rows are on the second page. */
   private void tableHas(String... outcomes) {
     var rows = Stream.of(outcomes).map(it -> Map.of("eventId", id(email), "outcome", it)).toList();
-    secondPageIs(Map.of("outcomes", rows));
+    secondPageIs(Map.of("outcomes", rows, "attention", List.of()));
   }
 
   private void tableHasAttentionAnd(String... outcomes) {
@@ -732,7 +734,8 @@ class ShopOutcomesIT {
   private static void secondPageIs(Map<String, ?> page) {
     table("\"keepsOutcomes\":true");
     orders.stubFor(
-        get("/email-outcomes?after=0").willReturn(okJson("{\"outcomes\":[],\"next\":7}")));
+        get("/email-outcomes?after=0")
+            .willReturn(okJson("{\"outcomes\":[],\"attention\":[],\"next\":7}")));
     orders.stubFor(
         get("/email-outcomes?after=7")
             .willReturn(okJson(JsonMapper.shared().writeValueAsString(page))));

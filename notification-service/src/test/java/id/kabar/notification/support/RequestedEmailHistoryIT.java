@@ -198,7 +198,7 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
   void orderServiceLearnsTheCorrectedAddressOfAStandaloneEmail(boolean forbidden) {
     GivenRequestedEmail stock = sent(standalone(key));
     if (forbidden) {
-      ORDERS.forbidsPostsTo("/emails/" + stock.id + "/recipients"); // as 0.3.0 does
+      ORDERS.forbidsPostsTo("/emails/" + stock.id + "/recipients");
     }
 
     operator()
