@@ -51,12 +51,6 @@ begin
     return advanced;
 end $$;
 
-CREATE FUNCTION public.attachment_bytes(payload bytea, type text, fixed_bytes jsonb) RETURNS bigint
-    LANGUAGE sql STABLE
-    RETURN (SELECT (sum(sizes.bytes))::bigint AS sum FROM (SELECT max((found.found[1])::bigint) AS max FROM regexp_matches(encode(attachment_bytes.payload, 'escape'::text), '"attachmentBytes"\s*:\s*([0-9]{1,10})'::text, 'g'::text) found(found) WHERE (POSITION(('\x226174746163686d656e74427974657322'::bytea) IN (attachment_bytes.payload)) > 0) UNION ALL SELECT max((jsonb_each_text.value)::bigint) AS max FROM jsonb_each_text(attachment_bytes.fixed_bytes) jsonb_each_text(key, value) WHERE ((jsonb_each_text.key = attachment_bytes.type) OR (attachment_bytes.type IS NULL))) sizes(bytes));
-
-COMMENT ON FUNCTION public.attachment_bytes(payload bytea, type text, fixed_bytes jsonb) IS 'Only versions up to 0.5.0 call this function.';
-
 CREATE FUNCTION public.awaits_redrive(state text, cause text, redrives integer, max_redrives integer) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN ((state = 'OPEN'::text) AND (cause = 'PROVIDER_UNAVAILABLE'::text) AND (redrives < max_redrives));
@@ -86,15 +80,6 @@ CREATE FUNCTION public.cancel_replays(events uuid[]) RETURNS bigint[]
         returning id)
     select array(select id from reopened)
 $$;
-
-CREATE FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text) RETURNS TABLE(event uuid, unknown_since timestamp with time zone, unknown_provider text, unknown_attempts bigint)
-    LANGUAGE sql
-    AS $$
-    select event, unknown_since, unknown_provider, unknown_attempts
-    from claim_emails(events, claim, lifetime, sending_through, older_version => true)
-$$;
-
-COMMENT ON FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text) IS 'Only versions up to 0.5.0 call this function.';
 
 CREATE FUNCTION public.claim_emails(events uuid[], claim text, lifetime interval, sending_through text, older_version boolean) RETURNS TABLE(event uuid, unknown_since timestamp with time zone, unknown_provider text, unknown_attempts bigint, sender_form text, former_bodies boolean)
     LANGUAGE plpgsql
@@ -187,39 +172,6 @@ begin
     on conflict (hour, status, recovered) do update set events = c.events + excluded.events;
     return null;
 end $$;
-
-CREATE FUNCTION public.dead_letter_overview(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) RETURNS TABLE(id bigint, event_id uuid, order_id uuid, cause text, detail text, state text, attempts integer, replays integer, redrives integer, first_failed_at timestamp with time zone, last_failed_at timestamp with time zone, headers json, type text, origin_topic text, origin_partition integer, origin_offset bigint, origin_at timestamp with time zone, quarantined boolean, redrives_automatically boolean, next_retry_at timestamp with time zone, refusal text)
-    LANGUAGE sql STABLE
-    AS $$
-    select d.id, d.event_id, d.order_id, d.cause, d.detail, d.state,
-           d.attempts, d.replays, d.redrives, d.first_failed_at, d.last_failed_at,
-           d.headers, p.type, d.origin_topic, coalesce(d.origin_partition, 0), coalesce(d.origin_offset, 0), d.origin_at,
-           quarantined, redrives_automatically,
-           case when redrives_automatically
-                then d.last_failed_at + least(backoff * (power(2, least(d.redrives, 20)) - 1), max_backoff)
-           end,
-           coalesce(obstacle, case when quarantined then 'TOO_MANY_REPLAYS' end)
-    from dead_letter d
-    left join lateral (select * from processed_event where event_id = d.event_id offset 0) p on true
-    cross join lateral (
-        select case when d.state = 'OPEN' and is_reported_failure(d.cause) then
-                        case when is_resent(d.event_id) then 'ALREADY_RESENT'
-                             when d.cause = 'BOUNCED' then 'ADDRESS_REFUSED'
-                        end
-                    when p.state = 'SENT' and d.state in ('OPEN', 'REPLAYED') then 'ALREADY_SENT'
-                    when d.state = 'REPLAYED' then 'ON_ITS_WAY'
-                    when d.state <> 'OPEN' then 'NOT_OPEN'
-                    when p.unknown_since is not null
-                         and not idempotency_key_is_valid(p.unknown_since, p.unknown_provider, key_windows)
-                        then 'OUTCOME_UNKNOWN'
-               end as obstacle) replay
-    cross join lateral (
-        select d.state = 'OPEN' and d.replays >= max_replays as quarantined,
-               awaits_redrive(d.state, d.cause, d.redrives, max_redrives)
-                   and obstacle is null and d.event_id is not null as redrives_automatically) limits
-$$;
-
-COMMENT ON FUNCTION public.dead_letter_overview(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) IS 'Only version 0.3.0 calls this function. dead_letter_status replaces it.';
 
 CREATE FUNCTION public.dead_letter_status(max_replays integer, max_redrives integer, backoff interval, max_backoff interval, key_windows json) RETURNS TABLE(id bigint, event_id uuid, order_id uuid, cause text, detail text, state text, attempts integer, replays integer, redrives integer, first_failed_at timestamp with time zone, last_failed_at timestamp with time zone, headers json, type text, origin_topic text, origin_partition integer, origin_offset bigint, origin_at timestamp with time zone, quarantined boolean, redrives_automatically boolean, next_retry_at timestamp with time zone, refusal text, reason text, next_actor text)
     LANGUAGE sql STABLE
@@ -411,17 +363,6 @@ CREATE FUNCTION public.idempotency_key_is_valid(unknown_since timestamp with tim
     LANGUAGE sql STABLE
     RETURN COALESCE((unknown_since > (now() - ((key_windows ->> COALESCE(unknown_provider, ''::text)))::interval)), false);
 
-CREATE FUNCTION public.is_branded_email(type text, payload bytea) RETURNS boolean
-    LANGUAGE plpgsql IMMUTABLE STRICT
-    AS $$
-begin
-	return type like 'id.kabar.%' and convert_from(payload, 'UTF8')::json ->> 'brand' is not null;
-exception when data_exception or statement_too_complex then
-	return false;
-end $$;
-
-COMMENT ON FUNCTION public.is_branded_email(type text, payload bytea) IS 'Only versions up to 0.5.0 call this function.';
-
 CREATE FUNCTION public.is_reported_failure(cause text) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN (cause = ANY (ARRAY['BOUNCED'::text, 'NOT_SENT_BY_PROVIDER'::text]));
@@ -579,19 +520,6 @@ CREATE FUNCTION public.matching_dead_letters(with_cause text, in_state text, of_
     where copies is null or copies = exists (
         select from dead_letter d join processed_event p using (event_id) where d.id = m.id and p.copy_of is not null offset 0)
 $$;
-
-CREATE FUNCTION public.message_bytes(payload bytea) RETURNS bigint
-    LANGUAGE sql IMMUTABLE
-    RETURN CASE WHEN (POSITION(('\x226d657373616765427974657322'::bytea) IN (payload)) > 0) THEN ("substring"(encode(payload, 'escape'::text), '"messageBytes"\s*:\s*([0-9]{1,10})'::text))::bigint ELSE NULL::bigint END;
-
-COMMENT ON FUNCTION public.message_bytes(payload bytea) IS 'Only versions up to 0.5.0 call this function.';
-
-CREATE FUNCTION public.move_to_dead_letters(entry public.processed_event, cause text, detail text, reopen boolean) RETURNS boolean
-    LANGUAGE plpgsql
-    AS $$
-begin
-    return move_to_dead_letters(entry, cause, reason_of_older_version(cause, detail), detail, reopen);
-end $$;
 
 CREATE FUNCTION public.move_to_dead_letters(entry public.processed_event, cause text, reason text, detail text, reopen boolean) RETURNS boolean
     LANGUAGE plpgsql
@@ -766,10 +694,6 @@ begin
     branded := (type like 'id.kabar.%' and event.brand is not null) is true;
     confidential := (priority = 'SECRET' or (message_size > 0 and event.private::text = 'true')) is true;
 end $_$;
-
-CREATE FUNCTION public.reason_of_older_version(cause text, detail text) RETURNS text
-    LANGUAGE sql IMMUTABLE
-    RETURN CASE WHEN (cause <> ALL (ARRAY['UNEXPECTED'::text, 'OUTCOME_UNKNOWN'::text])) THEN NULL::text WHEN starts_with(detail, 'order-service has no such '::text) THEN 'REQUEST_LOST'::text WHEN starts_with(detail, 'Waiting for the templates of '::text) THEN 'TEMPLATES_MISSING'::text WHEN starts_with(detail, 'Template '::text) THEN 'TEMPLATE_FAILED'::text ELSE NULL::text END;
 
 CREATE FUNCTION public.record_report(report uuid, event uuid) RETURNS uuid
     LANGUAGE plpgsql
@@ -1112,47 +1036,6 @@ CREATE TABLE public.attention_outcome (
     post_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
-CREATE VIEW public.ledger_state AS
- SELECT (public.ledger_status(server, "position", (0)::bigint) <> 'UNVERIFIED'::text) AS verified
-   FROM public.ledger_checkpoint
-  WHERE only_row;
-
--- The sending state that all instances share, in one row: pauses, outages and rejections of the account.
-CREATE TABLE public.provider (
-    only_row boolean DEFAULT true NOT NULL,
-    throttled_until timestamp with time zone,
-    next_call_at timestamp with time zone,
-    manual text DEFAULT 'AUTOMATIC'::text NOT NULL,
-    manual_since timestamp with time zone DEFAULT now() NOT NULL,
-    manual_by text,
-    manual_reason text,
-    trusted_at timestamp with time zone,
-    shut_until timestamp with time zone,
-    outage_since timestamp with time zone,
-    refusal text,
-    last_failure text,
-    quota boolean DEFAULT false NOT NULL,
-    forced_retry_at timestamp with time zone,
-    untried_probe_at timestamp with time zone,
-    failures_in_doubt integer DEFAULT 0 NOT NULL,
-    CONSTRAINT provider_manual CHECK ((manual = ANY (ARRAY['AUTOMATIC'::text, 'PAUSED'::text, 'FORCED'::text]))),
-    CONSTRAINT provider_only_row CHECK (only_row)
-);
-
-CREATE VIEW public.provider_permission AS
- SELECT ((provider.manual = 'FORCED'::text) OR ((provider.manual = 'AUTOMATIC'::text) AND (NOT pause.throttled) AND (provider.shut_until IS NULL))) AS active,
-    ((provider.manual = 'AUTOMATIC'::text) AND (NOT pause.throttled) AND ((provider.shut_until < now()) OR (provider.shut_until > (now() + '00:06:00'::interval)))) AS probe,
-    (provider.manual <> 'PAUSED'::text) AS fallback
-   FROM public.provider,
-    LATERAL ( SELECT COALESCE(((provider.throttled_until >= now()) AND (provider.throttled_until <= (now() + '00:06:00'::interval))), false) AS throttled) pause;
-
-CREATE VIEW public.claim_permission AS
- SELECT (provider_permission.active AND ledger_state.verified) AS active,
-    (provider_permission.probe AND ledger_state.verified) AS probe,
-    (provider_permission.fallback AND ledger_state.verified) AS fallback
-   FROM public.provider_permission,
-    public.ledger_state;
-
 -- The latest address of each corrected or erased order, as a digest. It reveals a correction that order-service has lost.
 CREATE TABLE public.confirmed_address (
     order_key uuid NOT NULL,
@@ -1277,29 +1160,6 @@ ALTER TABLE public.dead_letter ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY 
     CACHE 1
 );
 
-CREATE VIEW public.dead_letter_today AS
- SELECT d.id,
-    d.reference,
-    d.event_id,
-    d.order_id,
-    d.cause,
-    d.detail,
-    d.state,
-    d.attempts,
-    d.replays,
-    d.first_failed_at,
-    d.last_failed_at,
-    d.origin_topic,
-    d.origin_partition,
-    d.origin_offset,
-    d.origin_at,
-    COALESCE((p.state = 'SENT'::text), false) AS event_sent,
-    ((EXTRACT(epoch FROM (now() - p.unknown_since)) * (1000)::numeric))::bigint AS unknown_for_millis,
-    d.redrives,
-    d.replayed_at
-   FROM (public.dead_letter d
-     LEFT JOIN public.processed_event p ON ((p.event_id = d.event_id)));
-
 -- The provider's delivery reports. A report that matches no email yet has no event id.
 CREATE TABLE public.delivery_report (
     id text NOT NULL,
@@ -1410,6 +1270,11 @@ CREATE TABLE public.last_backup (
     CONSTRAINT last_backup_only_row_check CHECK (only_row)
 );
 
+CREATE VIEW public.ledger_state AS
+ SELECT (public.ledger_status(server, "position", (0)::bigint) <> 'UNVERIFIED'::text) AS verified
+   FROM public.ledger_checkpoint
+  WHERE only_row;
+
 -- When the provider's records are next searched for an email with an unknown outcome.
 CREATE TABLE public.message_search (
     event_id uuid NOT NULL,
@@ -1442,6 +1307,28 @@ CREATE TABLE public.outcome_recovery (
     CONSTRAINT outcome_recovery_only_row_check CHECK (only_row)
 );
 
+-- The sending state that all instances share, in one row: pauses, outages and rejections of the account.
+CREATE TABLE public.provider (
+    only_row boolean DEFAULT true NOT NULL,
+    throttled_until timestamp with time zone,
+    next_call_at timestamp with time zone,
+    manual text DEFAULT 'AUTOMATIC'::text NOT NULL,
+    manual_since timestamp with time zone DEFAULT now() NOT NULL,
+    manual_by text,
+    manual_reason text,
+    trusted_at timestamp with time zone,
+    shut_until timestamp with time zone,
+    outage_since timestamp with time zone,
+    refusal text,
+    last_failure text,
+    quota boolean DEFAULT false NOT NULL,
+    forced_retry_at timestamp with time zone,
+    untried_probe_at timestamp with time zone,
+    failures_in_doubt integer DEFAULT 0 NOT NULL,
+    CONSTRAINT provider_manual CHECK ((manual = ANY (ARRAY['AUTOMATIC'::text, 'PAUSED'::text, 'FORCED'::text]))),
+    CONSTRAINT provider_only_row CHECK (only_row)
+);
+
 -- The operators' changes of the sending state.
 CREATE TABLE public.provider_audit (
     id bigint NOT NULL,
@@ -1459,6 +1346,13 @@ ALTER TABLE public.provider_audit ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTI
     NO MAXVALUE
     CACHE 1
 );
+
+CREATE VIEW public.provider_permission AS
+ SELECT ((provider.manual = 'FORCED'::text) OR ((provider.manual = 'AUTOMATIC'::text) AND (NOT pause.throttled) AND (provider.shut_until IS NULL))) AS active,
+    ((provider.manual = 'AUTOMATIC'::text) AND (NOT pause.throttled) AND ((provider.shut_until < now()) OR (provider.shut_until > (now() + '00:06:00'::interval)))) AS probe,
+    (provider.manual <> 'PAUSED'::text) AS fallback
+   FROM public.provider,
+    LATERAL ( SELECT COALESCE(((provider.throttled_until >= now()) AND (provider.throttled_until <= (now() + '00:06:00'::interval))), false) AS throttled) pause;
 
 -- Unused. Instances of an early version recorded here that they considered the provider unavailable.
 CREATE TABLE public.provider_report (
@@ -1790,10 +1684,6 @@ CREATE INDEX expected_event_pending ON public.expected_event USING btree (status
 
 CREATE INDEX inbox_by_email ON public.inbox USING btree (public.requested_email_id(payload)) WHERE (public.requested_email_id(payload) IS NOT NULL);
 
-CREATE INDEX inbox_by_expiry ON public.inbox USING btree (public.email_expiry(payload)) WHERE (public.email_expiry(payload) IS NOT NULL);
-
-COMMENT ON INDEX public.inbox_by_expiry IS 'Only versions up to 0.5.0 use this index.';
-
 CREATE INDEX inbox_by_lane ON public.inbox USING btree (priority, large, (due_at AT TIME ZONE 'UTC'::text));
 
 CREATE INDEX inbox_by_type_and_time ON public.inbox USING btree (COALESCE(type, 'id.kabar.OrderPaid.v1'::text), since) WHERE (NOT reported);
@@ -1802,21 +1692,9 @@ CREATE INDEX inbox_due ON public.inbox USING btree (due_at, large);
 
 CREATE INDEX inbox_expiring ON public.inbox USING btree (expires_at) WHERE (expires_at IS NOT NULL);
 
-CREATE INDEX inbox_large_due ON public.inbox USING btree (due_at) WHERE large;
-
-COMMENT ON INDEX public.inbox_large_due IS 'Only versions up to 0.5.0 use this index.';
-
 CREATE INDEX inbox_of_job ON public.inbox USING btree (job_id) WHERE (job_id IS NOT NULL);
 
 CREATE INDEX inbox_of_order ON public.inbox USING btree (order_id, arrived);
-
-CREATE INDEX inbox_ordinary_due ON public.inbox USING btree (due_at) WHERE ((NOT large) AND (public.is_secret_email(payload) IS NOT TRUE));
-
-COMMENT ON INDEX public.inbox_ordinary_due IS 'Only versions up to 0.5.0 use this index.';
-
-CREATE INDEX inbox_secret_due ON public.inbox USING btree (due_at, large) WHERE public.is_secret_email(payload);
-
-COMMENT ON INDEX public.inbox_secret_due IS 'Only versions up to 0.5.0 use this index.';
 
 CREATE INDEX processed_event_by_type_and_time ON public.processed_event USING btree (COALESCE(type, 'id.kabar.OrderPaid.v1'::text), COALESCE(received_at, created_at)) WHERE (owner IS NULL);
 

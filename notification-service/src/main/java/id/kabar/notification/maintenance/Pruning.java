@@ -24,8 +24,6 @@ public class Pruning {
       SqlFile.read(Pruning.class, "prune-unrecorded-events.sql");
   private static final String REPORTED_EMAILS =
       SqlFile.read(Pruning.class, "prune-reported-emails.sql");
-  private static final String CONVERT_ERASED =
-      SqlFile.read(Pruning.class, "convert-erased-markers.sql");
 
   private final QueueStatements statements;
   private final NotificationSettings.Ledger settings;
@@ -49,7 +47,6 @@ public class Pruning {
    *     long
    */
   public long pruneLedger(Duration topicRetention) {
-    statements.update(CONVERT_ERASED, Map.of());
     Duration retention =
         topicRetention.compareTo(settings.retention()) > 0 ? topicRetention : settings.retention();
     return prune(LEDGER, retention)

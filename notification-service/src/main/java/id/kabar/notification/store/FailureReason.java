@@ -3,9 +3,6 @@ package id.kabar.notification.store;
 /**
  * Refines a {@link Cause} where a rule depends on more than the cause. Rules read this code, never
  * the detail beside it. The names are stored.
- *
- * <p>After a rollback, version 0.3.0 still reads the beginnings of the details that the SQL
- * function {@code reason_of_older_version} lists.
  */
 public enum FailureReason {
   /** order-service lacks the order, email or files. The shop's repeated request requeues it. */

@@ -87,16 +87,6 @@ class FailureReasonsIT {
     assertThat(store.enqueue(email)).isZero();
   }
 
-  @Test
-  void deadLetterOfAnOlderInstanceIsClassified() {
-    store.retry(store.claimOnly(email), Cause.UNEXPECTED);
-    store.texts(
-        "select move_to_dead_letters(p, 'UNEXPECTED', '%s', reopen => true) from processed_event p"
-            .formatted(RELEASED_SENTENCE));
-
-    assertThat(store.enqueue(email)).isOne();
-  }
-
   private void fail(@Nullable FailureReason reason, String detail) {
     var attempt = new FailedAttempt(Cause.UNEXPECTED, detail, null, null, false, reason);
     store.results.deadLetter(List.of(new Failed(store.claimOnly(email), attempt)));

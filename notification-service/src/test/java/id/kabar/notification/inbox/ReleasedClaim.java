@@ -6,11 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The claim statement of version 0.5.0, for a provider with idempotency keys. */
+/** The claim statement of version 0.6.0, for a provider with idempotency keys. */
 final class ReleasedClaim {
 
   private static final String SQL =
-      SqlFile.read(ReleasedClaim.class, "/released/33e5667-claim.sql").replace(":large", "false");
+      SqlFile.read(ReleasedClaim.class, "/released/9aaf265-claim.sql")
+          .replaceAll(":large|:bulk", "false");
 
   private ReleasedClaim() {}
 

@@ -3,8 +3,6 @@ package id.kabar.notification.inbox;
 import static id.kabar.notification.sending.GivenEmails.provider;
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
-import static id.kabar.notification.store.GivenStore.refundAfter;
-import static id.kabar.notification.store.GivenStore.shopCopyOf;
 import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -156,8 +153,9 @@ class TransitionsIT {
   }
 
   @Test
-  void formerBodiesLastAsLongAsTheUnknownOutcomeOfTheReleasedVersion() {
+  void formerBodiesLastAsLongAsTheUnknownOutcomeOfVersion050() {
     assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED");
+    store.run("update processed_event set former_bodies = true");
     store.expireClaims();
     for (Cause cause : List.of(Cause.OUTCOME_UNKNOWN, Cause.PROVIDER_UNAVAILABLE, Cause.REJECTED)) {
       ClaimedEmail repeated = store.claimOnly(email);
@@ -191,7 +189,8 @@ class TransitionsIT {
           id(email),
           id(email),
           "{\"emailId\":1,\"messageBytes\":7}");
-      ReleasedClaim.claimOne(upgraded);
+      upgraded.texts(
+          "select event from claim_emails(array(select event_id from inbox), '0.5.0', '1 hour', 'smtp')");
 
       flyway.target("latest").load().migrate();
       upgraded.expireClaims();
@@ -356,21 +355,5 @@ class TransitionsIT {
 
     assertThat(DATABASE.columnsWith("ani@example.com")).isEmpty();
     assertThat(store.texts("select state from dead_letter")).containsExactly("DISCARDED");
-  }
-
-  @Test
-  void previousVersionCanClaimOnlyTheCustomersReceipts() {
-    NewEmail other = receipt();
-    store.enqueue(other, shopCopyOf(other), refundAfter(other));
-
-    List<String> claimed =
-        store.texts(
-            """
-            insert into processed_event (event_id, order_id, state, owner, claim_expires_at, attempts, unknown_since)
-            select event_id, order_id, 'SENDING', '0.1.0', now(), 1, now() from inbox
-            returning event_id
-            """);
-
-    assertThat(claimed).map(UUID::fromString).containsExactlyInAnyOrder(id(email), id(other));
   }
 }

@@ -93,16 +93,12 @@ class ReplayItemsIT {
     assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 0 waiting 3 {}");
   }
 
-  /** 33e5667 has the same statements as 20ffe7b. */
+  /** 9aaf265 has the same statements as 20ffe7b. Older versions only leave their jobs behind. */
   @ParameterizedTest
   @CsvSource({
     "current, current",
-    "current, 56b6b35",
     "56b6b35, current",
-    "56b6b35, 56b6b35",
-    "current, 5c86e2f",
     "5c86e2f, current",
-    "5c86e2f, 5c86e2f",
     "current, 20ffe7b",
     "20ffe7b, current",
     "20ffe7b, 20ffe7b"
@@ -209,8 +205,11 @@ class ReplayItemsIT {
 
   /** Without today's statements for claims and results, which need the latest schema. */
   private static void failFirst(GivenStore store) {
+    boolean migrated =
+        store.texts("select pronargs from pg_proc where proname = 'claim_emails'").contains("5");
     String claim =
-        "select event from claim_emails(array(select event_id from inbox order by due_at limit 1), 'claim', '1 hour', null)";
+        "select event from claim_emails(array(select event_id from inbox order by due_at limit 1), 'claim', '1 hour', null%s)"
+            .formatted(migrated ? ", false" : "");
     UUID event = store.jdbc.sql(claim).query(UUID.class).single();
     String fail = "select withdraw_email(?, 'REJECTED', 'failed', reopen => true)";
     assertThat(store.jdbc.sql(fail).param(event).query(Boolean.class).single()).isTrue();

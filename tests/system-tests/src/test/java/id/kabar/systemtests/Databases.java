@@ -213,15 +213,6 @@ record Databases(Sources sources) {
         .update();
   }
 
-  /** As the passing of its retention would. */
-  void ageMessage(String eventId) {
-    jdbc(sources.orders())
-        .sql(
-            "update attachment set created_at = now() - interval '1 year' where event_id = ?::uuid")
-        .param(eventId)
-        .update();
-  }
-
   private long number(String database, String sql, Object... parameters) {
     return Long.parseLong(texts(database, sql, parameters).getFirst());
   }

@@ -3,6 +3,7 @@ package id.kabar.systemtests;
 import static id.kabar.localstack.Service.NOTIFICATION_SERVICE;
 import static id.kabar.localstack.Service.ORDER_SERVICE;
 import static id.kabar.localstack.Service.OUTBOX_RELAY;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.faulttesting.chaos.Experiment;
@@ -18,16 +19,12 @@ import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +51,11 @@ class RollingUpgradeIT {
   private static final Map<String, String> MESSAGE =
       Map.of("subject", "Written by the shop", "text", "Grüße, {{name}}", "html", "<p>Grüße</p>");
 
-  private static final Pattern SQL = Pattern.compile("```sql\n(.+?)```", Pattern.DOTALL);
+  private static final String MIME =
+      "Subject: As MIME\nContent-Type: text/plain; charset=utf-8\n\nGrüße\n";
+
+  /** The emails of one call of {@link #requestNotes}. */
+  private static final int NOTES = 5;
 
   private Path released = Path.of("");
 
@@ -99,7 +100,7 @@ class RollingUpgradeIT {
   /** {@link UpgradeIT} covers the messages that wait in the released version's inbox. */
   @Test
   void eitherVersionSendsTheMessagesOfTheOtherOnceAndUnchanged(@TempDir Path templates)
-      throws IOException, SQLException {
+      throws IOException {
     Path today = Checkout.find().sources();
     Path note = Files.createDirectories(templates.resolve("en/note"));
     Files.writeString(note.resolve("subject.txt"), "From the template");
@@ -112,8 +113,6 @@ class RollingUpgradeIT {
     stack.wipe();
     stack.start();
     try (Kabar kabar = new Kabar(stack)) {
-      var mime = new MimeBesideRelease(kabar);
-      mime.assertReleasedOrderServiceRejectsThem();
       requestNotes(kabar, "before");
       assertNotesArrive(kabar, "before");
 
@@ -121,30 +120,22 @@ class RollingUpgradeIT {
       kabar.operate(Kabar.NOTIFICATION, "/provider/pause", Map.of("reason", "the exchange"));
       requestNotes(kabar, "waiting");
       ServiceClient notifications = kabar.management(Kabar.NOTIFICATION);
-      Kabar.patiently("four emails in the inbox")
-          .until(() -> notifications.get("/provider").required("waiting").asInt() == 4);
+      Kabar.patiently("the emails in the inbox")
+          .until(() -> notifications.get("/provider").required("waiting").asInt() == NOTES);
 
       exchange(stack, today, released);
-      assertThat(kabar.provider().acceptedInAll()).isEqualTo(4);
+      assertThat(kabar.provider().acceptedInAll()).isEqualTo(NOTES);
       kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "the exchange"));
-      mime.requestBesideReleasedNotificationService();
       requestNotes(kabar, "after");
 
       assertNotesArrive(kabar, "waiting");
       assertNotesArrive(kabar, "after");
 
-      mime.letTwoExpire();
       exchange(stack, released, today);
-      mime.assertReleasedOrderServiceRemovesTheirContent();
       requestNotes(kabar, "back");
       assertNotesArrive(kabar, "back");
-      assertThat(kabar.provider().acceptedInAll()).isEqualTo(16);
-
-      stack.with(ORDER_SERVICE, today).instance(Kabar.ORDER_SERVICE).stop();
-      stack.start(Kabar.ORDER_SERVICE);
-      mime.assertTheOthersArrive();
       kabar.awaitConsumed();
-      int all = 16 + MimeBesideRelease.KEPT.size();
+      int all = 4 * NOTES;
       assertThat(kabar.provider().acceptedInAll()).isEqualTo(all);
       assertThat(kabar.provider().latest(all))
           .as("requests that the provider recognized as duplicates")
@@ -169,6 +160,8 @@ class RollingUpgradeIT {
     requestNote(kabar, batch + "-private", Map.of("message", MESSAGE));
     requestNote(kabar, batch + "-labelled", Map.of("message", MESSAGE, "reference", "1042"));
     requestNote(kabar, batch + "-secret", Map.of("message", MESSAGE, "secret", true));
+    String mime = Base64.getEncoder().encodeToString(MIME.getBytes(UTF_8));
+    requestNote(kabar, batch + "-mime", Map.of("message", Map.of("mime", mime)));
   }
 
   private static void requestNote(Kabar kabar, String name, Map<String, Object> fields) {
@@ -187,6 +180,9 @@ class RollingUpgradeIT {
           (part, written) ->
               assertThat(email.required(part).asString()).as(batch + name).isEqualTo(written));
     }
+    JsonNode mime = kabar.awaitMessages(batch + "-mime@example.com", 1).getFirst();
+    assertThat(mime.required("subject").asString()).isEqualTo("As MIME");
+    assertThat(mime.required("text").asString()).startsWith("Grüße");
   }
 
   private LocalStack releasedStack(String name) {
@@ -265,31 +261,9 @@ class RollingUpgradeIT {
     restart(
         stack,
         last,
-        () -> {
-          assertThat(bringWaitingEmailsBack(stack)).isGreaterThanOrEqualTo(EMAILS);
-          ServiceClient.asOperator(
-                  stack.management("notification-service#1"), stack.operatorPassword())
-              .post("/provider/resume", Map.of("reason", "the way back"));
-        });
-  }
-
-  /**
-   * Runs the statements for a rollback to 0.1.0, which suit every version; returns how many emails
-   * waited.
-   */
-  private static int bringWaitingEmailsBack(LocalStack stack) {
-    try (Connection connection = stack.postgres().connect("notifications");
-        Statement statement = connection.createStatement()) {
-      Matcher sql =
-          SQL.matcher(
-              Files.readString(Script.CHECKOUT.resolve("docs/operations/upgrade-from-0.1.0.md")));
-      int changed = 0;
-      while (sql.find()) {
-        changed += statement.executeUpdate(sql.group(1));
-      }
-      return changed;
-    } catch (IOException | SQLException e) {
-      throw new IllegalStateException("the emails that wait stay where they are", e);
-    }
+        () ->
+            ServiceClient.asOperator(
+                    stack.management("notification-service#1"), stack.operatorPassword())
+                .post("/provider/resume", Map.of("reason", "the way back")));
   }
 }

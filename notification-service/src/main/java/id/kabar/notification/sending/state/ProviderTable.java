@@ -20,9 +20,7 @@ import org.springframework.stereotype.Component;
 @Component
 class ProviderTable {
 
-  /**
-   * Version 0.1.0 does not clear quota and last_failure, so they depend on columns that it does.
-   */
+  /** A row that 0.1.0 last wrote may have a stale quota and last_failure. */
   private static final String READ =
       """
       with flags as (
@@ -94,12 +92,11 @@ class ProviderTable {
   private static final String RELEASE_PROBE =
       "update provider set shut_until = now() where shut_until is not null";
 
-  /** Instances of earlier versions learn of the recovery from trusted_at. */
   private static final String RESUME =
       """
       update provider
       set outage_since = null, shut_until = null, forced_retry_at = null, refusal = null, quota = false,
-          last_failure = null, untried_probe_at = null, failures_in_doubt = 0, trusted_at = now()
+          last_failure = null, untried_probe_at = null, failures_in_doubt = 0
       where outage_since is not null
         and (:conclusive or shut_until is null)
         and (throttled_until between now() and now() + interval '6 minutes') is not true

@@ -5,38 +5,29 @@ with due as materialized (
         select from provider_permission
         where case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
           and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
-    ), secret as (
-        select *
-        from inbox
-        where is_secret_email(payload) and due_at between cast(:dueFrom as timestamptz) and now()
-          and large = :large -- replaced by a literal
-          and exists (select from permitted)
-        order by due_at
-        limit :window
-        for update skip locked
-    ), ordinary as (
-        select *
-        from inbox
-        where is_secret_email(payload) is not true and due_at between cast(:dueFrom as timestamptz) and now()
-          and large = :large and exists (select from permitted)
-        order by due_at
-        limit :window
-        for update skip locked
     )
-    select *,
-           case when :fixedBytes <> '{}' or position('"attachmentBytes"' in payload) > 0 -- saves the call
-                then attachment_bytes(payload, type, cast(:fixedBytes as jsonb))
-           end as attachment_bytes
-    from (select *, true as secret from secret union all select *, false from ordinary) locked
+    select locked.*, priority = 'SECRET' as secret,
+           (select max(value::bigint) from jsonb_each_text(cast(:fixedBytes as jsonb))
+            where :fixedBytes <> '{}' and (key = type or type is null)) as fixed_size
+    from unnest(case when :bulk then array['BULK'] else array['SECRET', 'ORDINARY'] end) wanted
+    cross join lateral (
+        select *
+        from inbox
+        where priority = wanted and large = :large and exists (select from permitted)
+          and due_at at time zone 'UTC' -- as in the index
+              between (cast(:dueFrom as timestamptz) at time zone 'UTC') and (now() at time zone 'UTC')
+        order by due_at at time zone 'UTC'
+        limit :window
+        for update skip locked) locked
 ), inspected as materialized (
     select i.*, size.bytes, p.claim_expires_at, p.last_failed_at,
            case when p.state in ('SENT', 'ERASED') then 'FINISHED'
                 when claim_is_live(p.claim_expires_at, cast(:lifetime as interval)) then 'HELD'
-                when email_expiry(i.payload) <= now() then 'EXPIRED'
+                when i.expires_at <= now() then 'EXPIRED'
                 when not i.large and size.bytes > :maxSmallBytes then 'LARGE'
-                when :withoutAttachments and i.attachment_bytes is not null then 'BLOCKED'
-                when :withoutBrands and p.unknown_since is null and is_branded_email(i.type, i.payload) then 'BLOCKED'
-                when :withoutMessages and p.unknown_since is null and message_bytes(i.payload) is not null then 'BLOCKED'
+                when :withoutAttachments and coalesce(i.file_size, i.fixed_size) is not null then 'BLOCKED'
+                when :withoutBrands and p.unknown_since is null and i.branded then 'BLOCKED'
+                when :withoutMessages and p.unknown_since is null and i.message_size is not null then 'BLOCKED'
                 when :mode = 'FALLBACK' and p.unknown_since is not null
                      and p.unknown_provider is distinct from :fallback then 'BLOCKED'
                 when p.unknown_since <= (select wanted_at from outcome_recovery where wanted_at > now() - interval '1 hour') -- its row may say "discarded"
@@ -46,8 +37,7 @@ with due as materialized (
                 else 'READY'
            end as status
     from due i
-    cross join lateral (
-        select coalesce(i.attachment_bytes + message_bytes(i.payload), i.attachment_bytes, message_bytes(i.payload))) size (bytes)
+    cross join lateral (select sum(part)::bigint from (values (file_size), (fixed_size), (message_size)) parts (part)) size (bytes)
     left join lateral (select * from processed_event where event_id = i.event_id for update) p on true
 ), probe as ( -- one probe at a time across all instances
     update provider
@@ -81,14 +71,15 @@ with due as materialized (
     where event_id = any(array(select event_id from inspected where status = 'FINISHED'))
 )
 (select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, bytes as attachment_bytes, secret,
-        unknown_since, unknown_provider, unknown_attempts,
+        unknown_since, unknown_provider, unknown_attempts, sender_form, former_bodies,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
  from ready
- join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
+ join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, ''),
+                   older_version => false) c
    on c.event = event_id
  order by turn)
 union all
-select status, event_id, null, null, null, null, null, null, null, null, null, null, null, null, null
+select status, event_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null
 from inspected
 where status <> 'READY'
