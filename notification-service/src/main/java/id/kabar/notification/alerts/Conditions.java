@@ -16,7 +16,6 @@ import id.kabar.notification.store.DatabaseErrors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -122,20 +121,17 @@ class Conditions {
 
   private List<Observation> ofReports() {
     try {
-      return orders
-          .findRejectedReports()
-          .flatMap(rejected -> shopOutbox().map(outbox -> ofReports(rejected.open(), outbox)))
-          .orElse(List.of());
+      return ofReports(orders.rejectedReports(null).open(), shopOutbox());
     } catch (OrderLookupFailed loggedByTheClient) {
       return List.of();
     }
   }
 
-  private Optional<ShopOutbox> shopOutbox() {
+  private ShopOutbox shopOutbox() {
     try {
-      return orders.findShopOutbox();
+      return orders.shopOutbox();
     } catch (OrderLookupFailed failure) { // it also times out when the shop's database hangs
-      return Optional.of(ShopOutbox.unreadable(String.valueOf(failure.getMessage())));
+      return ShopOutbox.unreadable(String.valueOf(failure.getMessage()));
     }
   }
 

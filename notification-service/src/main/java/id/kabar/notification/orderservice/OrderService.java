@@ -196,14 +196,6 @@ public class OrderService {
     return list(ShopOutbox.class, TIMEOUT, "/shop-outbox");
   }
 
-  public Optional<RejectedReports> findRejectedReports() {
-    return Optional.of(rejectedReports(null));
-  }
-
-  public Optional<ShopOutbox> findShopOutbox() {
-    return Optional.of(shopOutbox());
-  }
-
   /** Changes the order's address on behalf of an operator. Repeating the call changes nothing. */
   public void correctAddress(UUID order, String address, String operator, String reason) {
     var correction = Map.of("customerEmail", address, "requestedBy", operator, "reason", reason);

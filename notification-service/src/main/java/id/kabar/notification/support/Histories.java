@@ -94,11 +94,7 @@ class Histories {
       note = "Subjects cannot be shown: " + e.getMessage();
     } catch (OrderLookupFailed e) {
       unknown = subject == null && e.isPermanent();
-      note =
-          "The history may be incomplete: "
-              + (subject != null && e.isPermanent()
-                  ? "order-service is older than 0.2.0"
-                  : e.getMessage());
+      note = "The history may be incomplete: " + e.getMessage();
     }
     UUID id = subject == null ? subjectId : subject.aggregateId();
     Order order = subject == null ? null : subject.order();

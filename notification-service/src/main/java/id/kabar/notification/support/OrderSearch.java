@@ -157,8 +157,7 @@ class OrderSearch {
     try {
       return directory.search(text).rejectedReports();
     } catch (OrderServiceException e) {
-      if (e.status() == 400
-          || e.status() == 404) { // no report has such a text, or it has no search
+      if (e.status() == 400) { // no report has such a text
         return List.of();
       }
       throw new OrderLookupFailed(e.getMessage(), false);

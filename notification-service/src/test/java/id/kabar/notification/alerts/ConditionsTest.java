@@ -22,7 +22,6 @@ import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.sending.state.SuspensionReason;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,8 +42,11 @@ class ConditionsTest {
   @BeforeEach
   void orderServiceHasNoRejectedReports() {
     when(client.isConfigured()).thenReturn(true);
-    when(orders.findRejectedReports()).thenReturn(Optional.of(new RejectedReports(0, List.of())));
-    when(orders.findShopOutbox()).thenReturn(Optional.empty());
+    when(orders.rejectedReports(null)).thenReturn(new RejectedReports(0, List.of()));
+    when(orders.shopOutbox())
+        .thenReturn(
+            new ShopOutbox(
+                false, null, 0, null, false, 0, null, List.of(), null, false, false, null));
     when(events.unpublishedFor(Conditions.OUTBOX_LATE_AFTER)).thenReturn(OptionalLong.of(4));
   }
 
@@ -85,11 +87,9 @@ class ConditionsTest {
 
   @Test
   void countsLateEventsAndLateAndFailedRows() {
-    when(orders.findShopOutbox())
+    when(orders.shopOutbox())
         .thenReturn(
-            Optional.of(
-                new ShopOutbox(
-                    true, null, 9, 90L, true, 2, 5L, List.of(), null, true, true, null)));
+            new ShopOutbox(true, null, 9, 90L, true, 2, 5L, List.of(), null, true, true, null));
 
     assertThat(conditions.ofOrders())
         .filteredOn(Observation::holds)
@@ -104,20 +104,8 @@ class ConditionsTest {
   @Test
   void determinesNothingAboutReportsWhileOrderServiceIsUnavailable() {
     OrderLookupFailed unavailable = mock();
-    when(orders.findRejectedReports()).thenThrow(unavailable);
+    when(orders.rejectedReports(null)).thenThrow(unavailable);
 
-    assertThat(conditions.ofOrders())
-        .extracting(Observation::alert)
-        .containsExactlyInAnyOrder(Alert.RECONCILIATION_FAILING, Alert.OUTBOX_LATE);
-  }
-
-  @Test
-  void determinesNothingAboutReportsFromNotFoundResponses() {
-    assertThat(conditions.ofOrders())
-        .extracting(Observation::alert)
-        .containsExactlyInAnyOrder(Alert.RECONCILIATION_FAILING, Alert.OUTBOX_LATE);
-
-    when(orders.findRejectedReports()).thenReturn(Optional.empty());
     assertThat(conditions.ofOrders())
         .extracting(Observation::alert)
         .containsExactlyInAnyOrder(Alert.RECONCILIATION_FAILING, Alert.OUTBOX_LATE);
@@ -135,8 +123,7 @@ class ConditionsTest {
 
   @Test
   void doesNotTakeAnUnreadableOutboxForAnEmptyOne() {
-    when(orders.findShopOutbox())
-        .thenReturn(Optional.of(ShopOutbox.unreadable("connection refused")));
+    when(orders.shopOutbox()).thenReturn(ShopOutbox.unreadable("connection refused"));
 
     assertThat(conditions.ofOrders())
         .contains(holds(Alert.SHOP_OUTBOX_UNREADABLE, "The number of waiting rows is unknown."))
@@ -146,9 +133,8 @@ class ConditionsTest {
 
   @Test
   void reportsRejectionsDespiteAnUnreadableOutbox() {
-    when(orders.findRejectedReports()).thenReturn(Optional.of(new RejectedReports(5, List.of())));
-    when(orders.findShopOutbox())
-        .thenReturn(Optional.of(ShopOutbox.unreadable("connection refused")));
+    when(orders.rejectedReports(null)).thenReturn(new RejectedReports(5, List.of()));
+    when(orders.shopOutbox()).thenReturn(ShopOutbox.unreadable("connection refused"));
 
     assertThat(conditions.ofOrders())
         .contains(holds(Alert.REPORTS_REJECTED, "Open rejected reports: 5."));

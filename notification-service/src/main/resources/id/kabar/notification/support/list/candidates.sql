@@ -86,9 +86,7 @@ with in_ledger as (
            except
            select event_id from dead_letter where :state in ('BOUNCED', 'DISCARDED', 'PRUNED') and event_id is not null)
           union all
-          select event_id from processed_event where :state = 'ERASED' and closed_at is not null
-          union all
-          select event_id from processed_event where :state = 'ERASED' and provider_message_id = 'erased') few
+          select event_id from processed_event where :state = 'ERASED' and closed_at is not null) few
     cross join lateral (
         select event_id, order_id, coalesce(type, 'id.kabar.OrderPaid.v1') as type, coalesce(received_at, created_at) as at
         from processed_event
