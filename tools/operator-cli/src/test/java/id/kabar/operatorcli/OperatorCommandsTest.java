@@ -33,10 +33,10 @@ class OperatorCommandsTest {
           order ani@example.com                  | GET /orders?customer=ani%40example.com&key=ani%40example.com
           order ID --resend --reason=mistyped --to=ani@neu.example | POST /orders/ID/emails {"reason":"mistyped","to":"ani@neu.example"}
           dead-letters list --state=open --order=o-1     | GET /dead-letters?limit=50&orderId=o-1&state=OPEN
-          dead-letters replay 7 9 --dry-run --rate=5     | POST /dead-letters/replay {"dryRun":true,"ids":[7,9],"perSecond":5}
+          dead-letters replay 7 9 --dry-run --rate=5     | POST /dead-letters/replay {"dryRun":true,"force":false,"ids":[7,9],"perSecond":5}
           dead-letters replay 7 --force --dry-run        | POST /dead-letters/replay {"dryRun":true,"force":true,"ids":[7]}
           dead-letters replay --all --force --reason=moved | POST /dead-letters/replay {"dryRun":false,"force":true,"reason":"moved"}
-          dead-letters replay --kind=low-stock           | POST /dead-letters/replay {"dryRun":false,"kind":"low-stock"}
+          dead-letters replay --kind=low-stock           | POST /dead-letters/replay {"dryRun":false,"force":false,"kind":"low-stock"}
           dead-letters arrived 7 9 --reason=logged       | POST /dead-letters/arrived {"dryRun":false,"ids":[7,9],"reason":"logged"}
           dead-letters arrived --copies          | POST /dead-letters/arrived {"copies":true,"dryRun":false}
           dead-letters list --copies=false       | GET /dead-letters?copies=false&limit=50

@@ -6,7 +6,6 @@ import static id.kabar.operatorcli.output.Table.text;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.DeploymentOption;
 import id.kabar.operatorcli.output.Table;
@@ -243,7 +242,6 @@ public final class DeadLetters implements Callable<Integer> {
     @Option(names = "--rate", description = "Maximum replays per second.")
     @Nullable Integer perSecond;
 
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) // services before 0.3.0 reject the field
     @Option(
         names = "--force",
         description = "Replay despite the replay limit, a bounce or the risk of a duplicate email.")

@@ -6,7 +6,6 @@ import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
-import id.kabar.serviceclient.ServiceClient.Response;
 import java.io.Console;
 import java.util.List;
 import java.util.Locale;
@@ -43,9 +42,6 @@ public final class Erase implements Callable<Integer> {
           "/notificationService/waiting",
           "/notificationService/letters");
 
-  private static final String UNSUPPORTED =
-      "order-service is older than 0.4.0, so it cannot keep the orders that only formerly had an address.";
-
   @Mixin private OperatorCall call = new OperatorCall();
 
   @Option(names = "--address", required = true, description = "The customer's email address.")
@@ -79,23 +75,16 @@ public final class Erase implements Callable<Integer> {
 
   /** Returns whether the operator keeps the orders that only formerly had the address. */
   static boolean asksToKeep(ServiceClient orders, String address, UnaryOperator<String> prompt) {
-    Response preview = orders.call("POST", "/erasures/preview", Map.of("address", address));
-    StringBuilder question = new StringBuilder();
-    if (isOlderVersion(preview)) {
-      question
-          .append(UNSUPPORTED)
-          .append("\nType erase to erase every order that ever had the address: ");
-    } else {
-      JsonNode former = preview.orFail().json().path("former");
-      if (former.isEmpty()) {
-        return false;
-      }
-      question.append(
-          "The address of these was corrected, so they may belong to another person:\n");
-      former.forEach(each -> question.append("  ").append(describe(each)).append('\n'));
-      question.append(
-          "Type keep to erase only the address from them, or erase to erase them too and stop their emails: ");
+    JsonNode former = orders.post("/erasures/preview", Map.of("address", address)).path("former");
+    if (former.isEmpty()) {
+      return false;
     }
+    var question =
+        new StringBuilder(
+            "The address of these was corrected, so they may belong to another person:\n");
+    former.forEach(each -> question.append("  ").append(describe(each)).append('\n'));
+    question.append(
+        "Type keep to erase only the address from them, or erase to erase them too and stop their emails: ");
     return switch (prompt.apply(question.toString()).strip().toLowerCase(Locale.ROOT)) {
       case "keep" -> true;
       case "erase" -> false;
@@ -112,41 +101,26 @@ public final class Erase implements Callable<Integer> {
             + subject.path(subject.hasNonNull("orderNumber") ? "orderNumber" : "id").asString();
   }
 
-  /** With API keys, version 0.3.0 requires a token for a route that it does not have. */
-  private static boolean isOlderVersion(Response response) {
-    return response.status() == 404
-        || (response.status() == 401
-            && response.headers().firstValue("WWW-Authenticate").orElse("").startsWith("Bearer"));
-  }
-
   private ObjectNode erase(ServiceClient orders, ServiceClient notifications) {
     // First, because this alone stops the emails, also of a notification-service that starts later.
-    Response response =
-        orders.call(
-            "POST", formerOnly ? "/erasures/former-only" : "/erasures", Map.of("address", address));
-    if (formerOnly && isOlderVersion(response)) {
-      throw new ServerFailed(UNSUPPORTED + " Nothing was erased. Repeat this after its upgrade.");
-    }
-    JsonNode erased = response.orFail().json();
+    JsonNode erased =
+        orders.post(formerOnly ? "/erasures/former-only" : "/erasures", Map.of("address", address));
     ObjectNode request = JsonMapper.shared().createObjectNode();
     request.set("addresses", erased.required("addresses"));
     ArrayNode ids = request.putArray("orders");
     erased.required("orderIds").forEach(ids::add);
     erased.path("emailIds").forEach(ids::add);
-    if (!erased.path("keptIds").isEmpty()) { // version 0.3.0 rejects the field, and erases nothing
-      request.set("kept", erased.path("keptIds"));
-    }
+    erased.path("keptIds").forEach(request.putArray("kept")::add);
     ObjectNode result = JsonMapper.shared().createObjectNode();
     result.set("orderService", erased);
     try {
       return result.set("notificationService", notifications.post("/erasures", request));
     } catch (ServerFailed e) {
       throw new ServerFailed(
-          "%s, but the erasure is incomplete: %s%nTo finish it, POST this to /erasures of notification-service%s: %s"
+          "%s, but the erasure is incomplete: %s%nTo finish it, POST this to /erasures of notification-service: %s"
               .formatted(
                   formerOnly ? "order-service erased the address" : "The orders were erased",
                   e.getMessage(),
-                  request.has("kept") ? " 0.4.0 or later" : "",
                   request),
           e);
     }

@@ -30,7 +30,7 @@ final class FoundList {
   private static void printEmails(JsonNode emails) {
     Table table = new Table("REQUESTED", "KIND OR SUBJECT", "RECIPIENT", "STATUS");
     for (JsonNode email : emails) {
-      JsonNode latest = email.path("latest"); // missing from version 0.5.0
+      JsonNode latest = email.path("latest");
       String title = text(email, latest.hasNonNull("subject") ? "latest/subject" : "kind");
       table.row(
           Order.time(email, "createdAt"),

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** The field {@code shopOutbox} of the reconciliation report; version 0.2.0 has none. */
+/** The field {@code shopOutbox} of the reconciliation report. */
 public record ShopBacklog(JsonNode json) {
 
   boolean isEnabled() {

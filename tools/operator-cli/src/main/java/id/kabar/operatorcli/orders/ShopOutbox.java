@@ -90,7 +90,7 @@ public final class ShopOutbox implements Callable<Integer> {
     var backlog = new ShopBacklog(json);
     if (!backlog.isEnabled()) {
       throw new ServerFailed(
-          "Kabar reads no shop's outbox. Set orders.shop-outbox.url in order-service, and upgrade any service of version 0.2.0.");
+          "Kabar reads no shop's outbox. Set orders.shop-outbox.url in order-service.");
     }
     healthy = backlog.faults().isEmpty();
     return json;

@@ -2,8 +2,10 @@ package id.kabar.operatorcli.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.operatorcli.FakeDeployment;
+import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ class EraseTest {
       assertThat(result.output())
           .contains("Erased 2 requested emails and 3 attachments")
           .doesNotContain("0 orders");
-      assertThat(deployment.requests().getLast()).endsWith("\"orders\":[\"a\",\"b\"]}");
+      assertThat(deployment.requests().getLast()).endsWith("\"orders\":[\"a\",\"b\"],\"kept\":[]}");
     }
   }
 
@@ -81,13 +83,13 @@ class EraseTest {
   }
 
   @Test
-  void olderServiceErasesNothingWithoutConsent() throws IOException {
+  void notFoundResponseErasesNothing() throws IOException {
     try (var deployment = new FakeDeployment(FakeDeployment.NOT_FOUND)) {
       var result = deployment.kabar("erase", "--address", "a@example.com", "--former-only");
 
       assertThat(result.code()).isNotZero();
-      assertThat(result.errors()).contains("older than 0.4.0", "Nothing was erased");
-      assertThatIllegalArgumentException().isThrownBy(() -> keeps(deployment, ""));
+      assertThat(result.errors()).contains("404");
+      assertThatThrownBy(() -> keeps(deployment, "erase")).isInstanceOf(ServerFailed.class);
       assertThat(deployment.requests()).noneMatch(it -> it.startsWith("POST /erasures "));
     }
   }
