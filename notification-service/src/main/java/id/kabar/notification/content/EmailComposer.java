@@ -145,7 +145,7 @@ public class EmailComposer {
     }
     var stored = new StoredEvent(json);
     boolean confidential = stored.visibility().isConfidential();
-    // An older version may have queued a copy.
+    // Data of versions up to 0.4.0 may have such a copy.
     if (stored.visibility() == Visibility.SECRET
         ? !original.equals(envelope.eventId())
         : confidential && event.has(EmailKinds.COPY_OF)) {

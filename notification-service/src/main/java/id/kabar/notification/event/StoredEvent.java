@@ -80,7 +80,7 @@ public record StoredEvent(JsonNode json) {
     return isStandalone() && json.path("private").booleanValue(false);
   }
 
-  /** A message always has {@code dataExpired}, so that version 0.4.0 renders no template for it. */
+  /** In the format of 0.5.0 and later, every message has {@code dataExpired}. */
   public Content content() {
     if (uuid("emailId") == null || !json.has("messageBytes")) {
       return new Content.Template(json.path("dataExpired").booleanValue(false));

@@ -20,10 +20,7 @@ public final class StoredHeaders {
 
   public static final String TYPE = "ce_type";
 
-  /**
-   * Replaces {@link #TYPE} on the shop's copy. Version 0.1.0 would send a copy that has the usual
-   * header to the customer.
-   */
+  /** Replaces {@link #TYPE} on the shop's copy, in the format of 0.2.0 and later. */
   public static final String COPY_TYPE = "kabar-copy-type";
 
   private StoredHeaders() {}

@@ -17,7 +17,7 @@ public class JsonBodies {
 
   /**
    * The field in which an erasure leaves the digests of the addresses that it has replaced, or the
-   * ids that an email has derived from one. Version 0.5.0 would reject another field.
+   * ids that an email has derived from one. Rows that 0.5.0 erased have only digests.
    */
   public static final String ERASED_ADDRESSES = "kabarErasedAddresses";
 

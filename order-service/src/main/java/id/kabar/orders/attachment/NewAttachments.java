@@ -22,7 +22,7 @@ public final class NewAttachments {
       @Nullable String messageId,
       boolean bulk) {
 
-    /** Subject and id take the two columns that version 0.5.0 also clears with the content. */
+    /** Subject and id take the two columns that are cleared with the content. */
     NewAttachment asFile() {
       return new NewAttachment(
           requireNonNullElse(subject, "message.json"), form.contentType, content, messageId);

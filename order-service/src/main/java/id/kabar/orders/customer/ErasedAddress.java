@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * What replaces a former address that was erased alone: a digest, by which reports still match, and
  * the ids that the address would have given to future events. It is stored as {@code
- * DIGEST.ID.ID@kabar.invalid}, because version 0.3.0 expects an address there.
+ * DIGEST.ID.ID@kabar.invalid}, the format of 0.4.0 and later.
  */
 public record ErasedAddress(String digest, List<UUID> eventIds) {
 

@@ -108,7 +108,7 @@ class EmailRequest implements Persistable<UUID> {
     EmailAddress customer = order == null ? request.concerns() : null;
     this.concerns = customer == null ? null : customer.value();
     this.data = message ? null : request.data();
-    this.dataExpired = message; // so that version 0.4.0 does not render a template of this kind
+    this.dataExpired = message;
     this.expiresAt = request.expiresAt();
     this.createdAt = now;
   }
@@ -159,16 +159,16 @@ class EmailRequest implements Persistable<UUID> {
     secret = true;
     expiresAt = expiry;
     // Not null without data, because this column also leads to the files that expire. A message
-    // has none, or version 0.4.0 would render a template with it.
+    // has none, because its content is stored as a file.
     secretData =
         (isExpired(createdAt) || message)
             ? null
             : requireNonNullElse(data, JsonNodeFactory.instance.objectNode());
     data = null;
-    dataExpired = true; // so that version 0.3.0 does not send the email without its data
+    dataExpired = true;
   }
 
-  /** The column {@code data_expired} is set for every message and secret, for older releases. */
+  /** Every secret (since 0.4.0) and message (since 0.5.0) is stored with {@code data_expired}. */
   Content content() {
     return message
         ? new Content.Message()

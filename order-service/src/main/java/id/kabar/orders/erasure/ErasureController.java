@@ -76,10 +76,7 @@ class ErasureController {
     return erased;
   }
 
-  @Operation(
-      summary = "Erase with formerOnly",
-      description =
-          "Requires operator credentials. Version 0.3.0 ignores that field, but rejects this route.")
+  @Operation(summary = "Erase with formerOnly", description = "Requires operator credentials.")
   @ApiResponse(responseCode = "200", description = "What was erased")
   @PostMapping(path = "/erasures/former-only", produces = "application/json")
   Erased eraseFormerOnly(@RequestBody Forget request, Principal operator) {

@@ -28,8 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A request and the key its client gave it. Two fingerprints distinguish it from other requests
  * under the same key.
  *
- * @param fingerprint of the bytes: replicas of an earlier release, which may run beside this one,
- *     compare no other
+ * @param fingerprint of the bytes; a response that 0.1.0 stored may have no other
  * @param meaning of the canonical form of the body
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by MessageDigest

@@ -24,7 +24,7 @@ class StoredResponses implements SchedulingConfigurer {
   /**
    * A response, and the fingerprints of its request.
    *
-   * @param meaning null if an earlier release stored the response
+   * @param meaning null if the early 0.1.0 build stored the response
    */
   @SuppressWarnings("ArrayRecordComponent") // rows of bytes; never compared as a whole
   record Response(

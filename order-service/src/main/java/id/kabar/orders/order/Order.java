@@ -159,7 +159,7 @@ public class Order implements Persistable<UUID> {
 
   /**
    * The payment of an ordinary order is not counted as a follow-up, even after a requested email,
-   * so that version 0.2.0 continues the sequence correctly.
+   * as in the orders that 0.2.0 stored.
    */
   private EventPosition positionOfPayment(UUID eventId, Instant now) {
     if (isPaidLater()) {
@@ -226,7 +226,7 @@ public class Order implements Persistable<UUID> {
     }
   }
 
-  /** Version 0.4.0 does not record which reports had payLater, so all of its count. */
+  /** Version 0.4.0 did not record which reports had payLater, so all of its count. */
   private @Nullable Long payLaterRevision() {
     return payLaterRevision == null && isPaidLater() ? changes().revision() : payLaterRevision;
   }

@@ -27,7 +27,7 @@ public final class OrderChanges {
       long total,
       Instant now,
       @Nullable Instant reportedAt) {
-    Long own = type == ChangeType.UNCHANGED ? null : revision; // 0.4.0 would overwrite it in part
+    Long own = type == ChangeType.UNCHANGED ? null : revision; // the format since 0.5.0
     var change =
         new OrderChange(
             type, isHigher(revision) ? revision : revision(), own, total(), total, now, reportedAt);

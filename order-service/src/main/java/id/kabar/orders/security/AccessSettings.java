@@ -84,7 +84,7 @@ record AccessSettings(
 
     /**
      * Adds the scope for secrets, unless the key can do more than notification-service needs. It is
-     * implied, because version 0.3.0 would not start with it after a rollback.
+     * implied, because the settings of existing server folders do not list it.
      */
     private Key forNotificationService() {
       return Stream.of(Scope.READ, Scope.CORRECT, Scope.ALL)

@@ -44,7 +44,7 @@ public class RowOutcomes {
   /**
    * The outcomes of some rows, and the last id of those rows; null if there are none.
    *
-   * @param attention apart, because version 0.5.0 discards an email whose outcome it does not know
+   * @param attention apart, because these emails are not finished
    */
   public record OutcomePage(
       List<EmailOutcome> outcomes, List<EmailAttention> attention, @Nullable Long next) {}

@@ -35,7 +35,7 @@ final class ChangeRowSql {
 
   static final String REMOVE = "delete from shop_change where id = ?";
 
-  /** Version 0.4.0 does not recover a row that has an error. */
+  /** The error {@code recorded} marks Kabar's own rows, in the format of 0.5.0 and later. */
   static final String INSERT =
       """
       insert into kabar_outbox (type, payload, status, error, warnings, order_number, processed_at, due_ms, waited_ms)
