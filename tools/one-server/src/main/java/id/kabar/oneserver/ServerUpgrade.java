@@ -75,6 +75,10 @@ public final class ServerUpgrade {
 
   private void activate(Release release, String back) {
     try {
+      if (!folder.release().version().equals(release.version())) {
+        // Only consecutive releases may run side by side, and every service is replaced anyway.
+        containers.stopServices();
+      }
       folder.createFolders();
       folder.install(release);
       containers.start(/* built= */ true);

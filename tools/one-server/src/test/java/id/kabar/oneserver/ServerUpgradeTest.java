@@ -32,10 +32,30 @@ class ServerUpgradeTest {
             "pg_dump notifications-db",
             "pg_dump orders-db",
             "build",
+            "stop",
             "start");
     assertThat(server.folder.release()).isEqualTo(server.release("1.10.0"));
     assertThat(server.folder.path().resolve("compose.base.yaml")).hasContent("1.10.0");
     assertThat(server.folder.variable("SECRET")).isEqualTo("s");
+  }
+
+  @Test
+  void upgradeToTheSameVersionStopsNoService() throws IOException {
+    server.upgrade("1.9.0");
+
+    assertThat(server.steps).endsWith("build", "start");
+  }
+
+  @Test
+  void newVersionStartsOnlyAfterTheOldOneHasStopped() throws IOException {
+    server.failing = "stop";
+    assertThatThrownBy(() -> server.upgrade("1.10.0")).hasMessageContaining("repeat the upgrade");
+    assertThat(server.steps).doesNotContain("start");
+    server.failing = "";
+
+    server.upgrade("1.10.0");
+
+    assertThat(server.steps).endsWith("stop", "start");
   }
 
   @ParameterizedTest
