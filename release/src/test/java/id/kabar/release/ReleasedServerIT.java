@@ -39,10 +39,10 @@ class ReleasedServerIT {
     }
   }
 
-  private static final Released LATEST = new Released("0.5.0", "33e5667");
-  private static final Released PREVIOUS = new Released("0.4.0", "20ffe7b");
-  static final List<Released> RECENT = List.of(PREVIOUS, LATEST);
+  private static final Released LATEST = new Released("0.6.0", "9aaf265");
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
+  static final List<Released> RECENT = List.of(new Released("0.5.0", "33e5667"), LATEST);
+  static final List<Released> OLDER = List.of(OLDEST, new Released("0.4.0", "20ffe7b"));
 
   private static UnpackedRelease release;
   @TempDir private Path folder;
@@ -67,12 +67,13 @@ class ReleasedServerIT {
     assertUpgrades(released);
   }
 
-  @Test
+  @ParameterizedTest
+  @FieldSource("OLDER")
   @OnlyInProof(
       name = "one-server",
       coveredBy = {"ReleasedServerIT", "UpgradeIT"})
-  void upgradeOfAnOlderVersionKeepsTheData() throws IOException {
-    assertUpgrades(OLDEST);
+  void upgradeOfAnOlderVersionKeepsTheData(Released released) throws IOException {
+    assertUpgrades(released);
   }
 
   private void assertUpgrades(Released released) throws IOException {
@@ -91,7 +92,7 @@ class ReleasedServerIT {
 
   @Test
   void checkRestoresTheBackupWithoutSettingUpAServer() {
-    for (Released released : List.of(OLDEST, PREVIOUS)) {
+    for (Released released : OLDER) {
       assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
           .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
     }
