@@ -22,7 +22,8 @@ public final class EventSchemas {
   private static final Path CURRENT = Path.of("../docs/events");
 
   /** The folder of each key has only the schemas that differ from those of the value's release. */
-  private static final Map<String, String> BASED_ON = Map.of("33e5667", "20ffe7b");
+  private static final Map<String, String> BASED_ON =
+      Map.of("33e5667", "20ffe7b", "9aaf265", "33e5667");
 
   private EventSchemas() {}
 

@@ -42,7 +42,7 @@ class OrderTest {
       Clock.fixed(Instant.parse("2026-11-30T12:00:00Z"), ZoneOffset.UTC);
   private static final UUID NAMESPACE = new UUID(0, 0);
   private static final JsonMapper JSON = JsonMapper.shared();
-  private static final List<String> RELEASES = List.of("5c86e2f", "20ffe7b", "33e5667");
+  private static final List<String> RELEASES = List.of("5c86e2f", "20ffe7b", "33e5667", "9aaf265");
   private static final String BODY =
       """
       {'customerEmail': 'private@example.com', 'customerName': 'private', 'customerLocale': 'id', 'brand': 'tee', 'orderNumber': 'INV/1',
@@ -119,7 +119,9 @@ class OrderTest {
 
     eventsMatchTheirSchemasWithAndWithoutPersonalFields(event);
     assertMatchesReleasedSchemas(
-        event.type(), event.toOutboxEvent(JSON, true).payload(), List.of("20ffe7b", "33e5667"));
+        event.type(),
+        event.toOutboxEvent(JSON, true).payload(),
+        List.of("20ffe7b", "33e5667", "9aaf265"));
   }
 
   @Test

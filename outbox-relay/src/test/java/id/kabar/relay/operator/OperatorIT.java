@@ -302,6 +302,6 @@ class OperatorIT {
 
     assertThat(ReleasedApi.missingFrom(api, "56b6b35")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "5c86e2f")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "20ffe7b")).isEmpty(); // 33e5667 has the same API
+    assertThat(ReleasedApi.missingFrom(api, "20ffe7b")).isEmpty(); // unchanged up to 9aaf265
   }
 }

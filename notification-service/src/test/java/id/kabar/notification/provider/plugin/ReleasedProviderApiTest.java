@@ -83,7 +83,7 @@ class ReleasedProviderApiTest {
     "56b6b35, false, false, false",
     "5c86e2f, true, false, false",
     "20ffe7b, true, true, false",
-    "33e5667, true, true, true"
+    "33e5667, true, true, true" // 9aaf265 has the same example
   })
   void mailgunExampleCompilesAndSends(
       String release,
@@ -176,7 +176,20 @@ class ReleasedProviderApiTest {
             """);
   }
 
-  /** The manuals of 5c86e2f, 20ffe7b and 33e5667 have the same example. */
+  @Test
+  void bulkEmailKeepsItsReleasedConstructorAndJson() throws ReflectiveOperationException {
+    Class<String> text = String.class;
+    Class<Boolean> flag = boolean.class;
+    Email email =
+        Email.class
+            .getConstructor(text, text, text, text, text, text, Map.class, List.class, flag, flag)
+            .newInstance("f", "t", "s", "x", "h", null, Map.of(), List.of(), false, true);
+
+    assertThat(email.bulk()).isTrue();
+    assertThat(JsonMapper.shared().writeValueAsString(email)).doesNotContain("bulk");
+  }
+
+  /** The manuals of 5c86e2f to 9aaf265 have the same example. */
   @Test
   void pickupExampleOf56b6b35CompilesAndLoads(@TempDir Path folder) throws IOException {
     build("56b6b35", "PickupEmail", folder);

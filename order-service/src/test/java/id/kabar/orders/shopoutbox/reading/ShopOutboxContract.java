@@ -271,6 +271,7 @@ public abstract class ShopOutboxContract {
     assertThat(outbox.keepsOutcomes()).isTrue();
   }
 
+  /** 9aaf265 has the same table. */
   @Test
   void tableOf33e5667WorksAndKeepsOutcomes() throws IOException {
     administer("drop table kabar_outbox");
@@ -300,10 +301,10 @@ public abstract class ShopOutboxContract {
 
     outcomes.addAttention(List.of(new EmailAttention(event, longest)));
     assertThat(api.sql().queryForList("select 1 from row_outcome where due"))
-        .as("what version 0.5.0 writes")
+        .as("the outcomes of finished emails")
         .isEmpty();
     assertThat(outcomes.page(0).attention()).containsOnly(new EmailAttention(event, longest));
-    assertThat(outcomes.page(0).outcomes()).as("what version 0.5.0 reads").isEmpty();
+    assertThat(outcomes.page(0).outcomes()).isEmpty();
 
     needAttention(outcomes, event, null);
     assertThat(column("outcome")).containsOnlyNulls();
