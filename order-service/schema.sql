@@ -19,7 +19,8 @@ CREATE TABLE public.latest_correction (
     reason text,
     requested_by text,
     applies_until timestamp with time zone,
-    row_key text
+    row_key text,
+    by_request boolean DEFAULT false NOT NULL
 );
 
 CREATE FUNCTION public.correction_is_outranked(number text, correction_row text) RETURNS boolean
@@ -504,15 +505,16 @@ $$;
 CREATE FUNCTION public.record_correction(corrected uuid, at_row bigint, at_ms bigint) RETURNS void
     LANGUAGE sql
     BEGIN ATOMIC
- INSERT INTO public.latest_correction (order_number, row_id, created_ms)  SELECT orders.order_number,
+ INSERT INTO public.latest_correction (order_number, row_id, created_ms, by_request)  SELECT orders.order_number,
              record_correction.at_row AS at_row,
-             record_correction.at_ms AS at_ms
+             record_correction.at_ms AS at_ms,
+             (record_correction.at_row IS NULL)
             FROM public.orders
            WHERE ((orders.id = record_correction.corrected) AND (orders.order_number IS NOT NULL) AND (record_correction.at_ms IS NOT NULL)) ON CONFLICT(order_number) DO UPDATE SET row_id = record_correction.at_row, created_ms = GREATEST(record_correction.at_ms,
          CASE
              WHEN (record_correction.at_row IS NULL) THEN latest_correction.created_ms
              ELSE NULL::bigint
-         END), address = NULL::text, reason = NULL::text, requested_by = NULL::text, applies_until = NULL::timestamp with time zone, row_key = NULL::text;
+         END), by_request = excluded.by_request, address = NULL::text, reason = NULL::text, requested_by = NULL::text, applies_until = NULL::timestamp with time zone, row_key = NULL::text;
 END;
 
 CREATE FUNCTION public.record_correction_request() RETURNS trigger

@@ -70,6 +70,8 @@ enum Action {
   LOSE_RESEND_OF_REJECTED_ROW(Theme.RESTORES, 1),
   /** Support corrects an unpaid order, and its payment row names the new address. */
   PAY_CORRECTED_ROW(Theme.RESTORES, 2),
+  /** Two corrections with another order's back-dated row between them, and a lost server. */
+  CORRECT_AROUND_BACK_DATED_ROW(Theme.RESTORES, 1),
   /** Support resends a row's email that has reached a stranger, and erases the stranger. */
   MAIL_ROW_TO_STRANGER(Theme.RESTORES, 1),
   /** Every refund has a shop's copy. */
@@ -137,6 +139,9 @@ enum Action {
   REFUND_BY_INVALID_ROW(Theme.TABLE, 1),
   CORRECT_BY_ROW(Theme.TABLE, 4),
   CORRECT_BY_INVALID_ROW(Theme.TABLE, 3),
+  /** Here and below, the row's {@code created_at} is a minute, an hour or a day ago. */
+  PAY_BY_BACK_DATED_ROW(Theme.TABLE, 2),
+  CORRECT_BY_BACK_DATED_ROW(Theme.TABLE, 2),
   /** For an order that the shop reports only when it is paid. */
   CORRECT_BEFORE_ORDER(Theme.TABLE, 3),
   /** The edited order with a new address, and then its correction. */

@@ -55,6 +55,17 @@ final class Entrances {
     insert(report, payload);
   }
 
+  /** As after a long transaction, or from a server whose clock is behind. */
+  void insertBackDated(Report report, Step step) {
+    insert(report, report.body);
+    world
+        .shopDatabase
+        .superuser()
+        .sql("update kabar_outbox set created_at = created_at - cast(? as interval) where id = ?")
+        .params(step.pick(List.of("1 minute", "1 hour", "1 day")).orElseThrow(), report.row)
+        .update();
+  }
+
   private void insert(Report report, Map<String, Object> payload) {
     report.state = State.WAITING_ROW;
     report.row = insert(report.type, payload);

@@ -184,6 +184,10 @@ final class Run {
       case CORRECT -> report(step, Customer::isCorrectable, shop::correct);
       case CORRECT_BY_ROW -> correctionRow(step).ifPresent(entrances::report);
       case CORRECT_BY_INVALID_ROW -> correctionRow(step).ifPresent(entrances::insertInvalid);
+      case PAY_BY_BACK_DATED_ROW ->
+          entrances.insertBackDated(shop.pay(shop.newCustomer(true)), step);
+      case CORRECT_BY_BACK_DATED_ROW ->
+          correctionRow(step).ifPresent(row -> entrances.insertBackDated(row, step));
       case CORRECT_BEFORE_ORDER -> entrances.report(shop.correct(shop.newCustomer(true)));
       case REVISE_AND_CORRECT ->
           pick(step, each -> each.usesTable && each.isCorrectable() && Edits.canRevise(each))
@@ -280,6 +284,8 @@ final class Run {
       case LOSE_RESEND_OF_REJECTED_ROW ->
           SupportCases.resendRejected(step, "LOSE_SERVER").forEach(this::apply);
       case PAY_CORRECTED_ROW -> SupportCases.payCorrected(step).forEach(this::apply);
+      case CORRECT_AROUND_BACK_DATED_ROW ->
+          SupportCases.correctAroundBackDatedRow(step).forEach(this::apply);
       case MAIL_ROW_TO_STRANGER -> SupportCases.mailStranger(step).forEach(this::apply);
       case MAIL_REFUND_ROW ->
           Sequences.parse("PAY_BY_ROW REFUND READ_TABLE SEND UPDATE_TABLE").forEach(this::apply);

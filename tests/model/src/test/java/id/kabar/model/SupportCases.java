@@ -32,6 +32,17 @@ final class SupportCases {
             + SEND);
   }
 
+  /** The target selects whether support or a row makes the first correction. */
+  static List<Step> correctAroundBackDatedRow(Step step) {
+    return Sequences.parse(
+        "PAY_BY_ROW READ_TABLE "
+            + step.pick(
+                    List.of(
+                        "CORRECT_AND_SEND_FAILED", "CORRECT_BY_ROW", "CORRECT_BY_BACK_DATED_ROW"))
+                .orElseThrow()
+            + " PAY_BY_BACK_DATED_ROW:1 READ_TABLE CORRECT_AND_SEND_FAILED:1 UPDATE_TABLE LOSE_SERVER");
+  }
+
   /** A receipt, or with the target 2 a standalone message. */
   static List<Step> mailStranger(Step step) {
     return Sequences.parse(

@@ -2,6 +2,7 @@ package id.kabar.orders.order.correction;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.repository.Modifying;
@@ -31,6 +32,10 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
 
   @NativeQuery(CorrectionSql.CORRECTION_IS_OUTRANKED)
   boolean isOutranked(String number, String rowKey);
+
+  /** The position of the order's latest correction, in the form of a row's key. */
+  @NativeQuery(CorrectionSql.POSITION)
+  Optional<String> position(String number);
 
   /** Replaces the position that the triggers have recorded with a more exact one. */
   @Modifying

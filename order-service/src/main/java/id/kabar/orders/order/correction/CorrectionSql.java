@@ -19,6 +19,13 @@ final class CorrectionSql {
 
   static final String CORRECTION_IS_OUTRANKED = "select correction_is_outranked(:number, :rowKey)";
 
+  static final String POSITION =
+      """
+      select coalesce(row_id, 0) || '@' || created_ms
+      from latest_correction
+      where order_number = :number and address is null
+      """;
+
   static final String SET_POSITION =
       """
       update latest_correction
@@ -36,13 +43,15 @@ final class CorrectionSql {
       where id = :orderId
       """;
 
+  /** Compares a request with other requests by time, and with a row by position. */
   static final String CORRECTED_AFTER =
       """
       select exists (select from address_confirmation where order_id = :orderId and requested_at > :at)
           or exists (select from latest_correction where order_number = :number and address is null
-                       and is_later(row_id, created_ms, cast(:id as bigint), :createdMs))
+                       and not by_request and is_later(row_id, created_ms, cast(:id as bigint), :createdMs))
       """;
 
+  /** A lost request has the key 0@TIME. Between two of them, that time decides. */
   static final String KEEP_EARLY =
       """
       insert into latest_correction as c (order_number, row_id, created_ms, address, reason, requested_by, applies_until, row_key)
@@ -51,7 +60,10 @@ final class CorrectionSql {
       on conflict (order_number) do update
       set (row_id, created_ms, address, reason, requested_by, applies_until, row_key) =
           (:id, :createdMs, :address, :reason, :requestedBy, excluded.applies_until, :rowKey)
-      where c.address is not null and not is_later(c.row_id, c.created_ms, :id, :createdMs)
+      where c.address is not null
+        and case when c.row_key like '0@%' and excluded.row_key like '0@%'
+                 then row_position(c.row_key) <= row_position(excluded.row_key)
+                 else not is_later(c.row_id, c.created_ms, :id, :createdMs) end
       """;
 
   static final String EARLY =

@@ -53,11 +53,14 @@ public class OrderCorrections {
 
   /** A request always applies, and outranks the rows up to the given end of the shop's outbox. */
   public Recorded<Order> correct(
-      OrderSelector selector, NewCorrection correction, RowPosition position) {
+      OrderSelector selector, NewCorrection correction, RowPosition end) {
     Order order = orders.lock(selector);
+    String number = order.orderNumber();
+    RowPosition position =
+        number == null || end.id() == null ? end : notBeforePrevious(number, end);
     boolean changed = apply(order, correction, null);
-    if (order.orderNumber() != null && position.id() != null) {
-      corrections.setPosition(order.orderNumber(), position.id(), position.createdMs(), null);
+    if (number != null && position.id() != null) {
+      corrections.setPosition(number, position.id(), position.createdMs(), null);
     }
     addChange(order, correction);
     return new Recorded<>(order, changed);
@@ -88,13 +91,23 @@ public class OrderCorrections {
           ? unchanged
           : unchanged.ignoring("customerEmail", OUTRANKED);
     }
+    long createdMs = notBeforePrevious(number, row.position()).createdMs();
     boolean changed = apply(order, correction, row);
     if (!outranked) {
-      corrections.setPosition(number, row.id(), row.position().createdMs(), null);
+      corrections.setPosition(number, row.id(), createdMs, null);
     } else if (!row.recovered()) {
       addChange(order, correction); // a recovery would rank this row by its old id
     }
     return new Recorded<>(order, changed);
+  }
+
+  /** After a back-dated row, each of two corrections would otherwise be later than the other. */
+  private RowPosition notBeforePrevious(String number, RowPosition position) {
+    return corrections
+        .position(number)
+        .map(RowPosition::of)
+        .map(position::orLater)
+        .orElse(position);
   }
 
   private void addChange(Order order, NewCorrection correction) {

@@ -277,6 +277,65 @@ abstract class ChangeRowsContract {
     assertThat(List.of(address("A"), address("B"))).containsOnly("ani");
   }
 
+  /** Each step but "backup", "repeat" and "other" corrects the order. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "backup request other request",
+        "request backup other request",
+        "backup row other request",
+        "row backup other request",
+        "repeat back-dated request",
+        "backup row back-dated request",
+        "backup request back-dated"
+      })
+  void lastCorrectionWinsAfterARestoreDespiteBackDatedRows(String steps) {
+    backUp();
+    pay("A", "typo");
+    int corrections = 0;
+    for (String step : steps.split(" ", -1)) {
+      switch (step) {
+        case "backup" -> backUp();
+        case "repeat" -> pay("A", "typo");
+        case "other" -> insertBackDated("payment", payment("B", "budi"));
+        case "request" -> correct("A", "v" + ++corrections);
+        case "row" -> insert("correction", correction("A", "v" + ++corrections));
+        default -> insertBackDated("correction", correction("A", "v" + ++corrections));
+      }
+      drain();
+    }
+    assertThat(address("A")).isEqualTo("v" + corrections);
+    restore();
+
+    drain();
+
+    assertThat(address("A")).isEqualTo("v" + corrections);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void timeAloneDecidesBetweenTwoLostRequests(boolean orderIsInTheBackup) {
+    backUp();
+    api.post("/payments", payment("A", "typo"));
+    if (orderIsInTheBackup) {
+      backUp();
+    }
+    correct("A", "outranked");
+    correct("A", "ani");
+    // Version 0.6.0 wrote such a position after a back-dated row.
+    String earlier = column("payload").getLast().replaceFirst("(createdMs\\D+)\\d+", "$1 1");
+    shop()
+        .execute(
+            "update kabar_outbox set payload = '%s' where id = %s"
+                .formatted(earlier, column("id").getLast()));
+    restore();
+
+    drain();
+    api.post("/payments", payment("A", "typo"));
+
+    assertThat(address("A")).isEqualTo("ani");
+  }
+
   @Test
   void repeatedCorrectionYieldsToOneThatFollowedTheRestore() {
     pay("A", "typo");
@@ -915,6 +974,13 @@ abstract class ChangeRowsContract {
         .execute(
             "insert into kabar_outbox (type, payload) values ('%s', '%s')"
                 .formatted(type, json(template)));
+  }
+
+  private void insertBackDated(String type, String template) {
+    insert(type, template);
+    shop()
+        .execute(
+            "update kabar_outbox set created_at = created_at - interval '1' hour where status = 'waiting'");
   }
 
   private List<String> column(String name) {
