@@ -87,12 +87,7 @@ public final class Doctor implements Callable<Integer> {
                 "ERROR",
                 rejected,
                 "Check --user and the password against this service's operator.password or operator.users.");
-        case 404 ->
-            notChecked(
-                service,
-                "ERROR",
-                rejected,
-                "Check %s. The service must be version 0.2.0 or later.".formatted(option));
+        case 404 -> notChecked(service, "ERROR", rejected, "Check %s.".formatted(option));
         default -> findings(service, response.orFail().json(), oneServer);
       };
     } catch (ServerFailed e) {

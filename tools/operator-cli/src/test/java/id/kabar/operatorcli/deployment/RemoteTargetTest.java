@@ -187,7 +187,7 @@ class RemoteTargetTest {
   @ParameterizedTest
   @CsvSource({
     "401, {}, Check --user",
-    "404, {}, version 0.2.0",
+    "404, {}, returned HTTP 404",
     "200, <html>, did not return JSON",
     "200, {\"service\":\"order-service\"}, leads to order-service"
   })
