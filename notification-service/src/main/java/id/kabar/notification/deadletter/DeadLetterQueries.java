@@ -24,6 +24,8 @@ public class DeadLetterQueries {
   private static final String COUNT = SqlFile.read(DeadLetterQueries.class, "count-matching.sql");
   private static final String NEEDING_PERSON =
       SqlFile.read(DeadLetterQueries.class, "count-needing-person.sql");
+  private static final String POSSIBLY_ARRIVED =
+      SqlFile.read(DeadLetterQueries.class, "count-possibly-arrived.sql");
   private static final String FIND = SqlFile.read(DeadLetterQueries.class, "find.sql");
   private static final String OF_ORDER = SqlFile.read(DeadLetterQueries.class, "of-order.sql");
   private static final String DUE_FOR_REDRIVE =
@@ -95,6 +97,23 @@ public class DeadLetterQueries {
   /** Counts the emails and unreadable records on which a person must act. */
   public long countNeedingPerson() {
     return statements.query(NEEDING_PERSON, rules, (row, _) -> row.getLong(1)).getFirst();
+  }
+
+  /** Whether it is open and the provider may have accepted its email, whatever its cause is. */
+  public boolean mayHaveArrived(DeadLetter deadLetter) {
+    return countPossiblyArrived(deadLetter.id(), deadLetter.id()) > 0;
+  }
+
+  long countPossiblyArrived() {
+    return countPossiblyArrived(0, Long.MAX_VALUE);
+  }
+
+  private long countPossiblyArrived(long firstId, long lastId) {
+    return jdbc.sql(POSSIBLY_ARRIVED)
+        .param("first", firstId)
+        .param("last", lastId)
+        .query(Long.class)
+        .single();
   }
 
   public long countExpiredInLastHour() {

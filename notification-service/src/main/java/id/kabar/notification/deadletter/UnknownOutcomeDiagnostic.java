@@ -1,6 +1,5 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.store.Cause;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.util.List;
@@ -17,15 +16,12 @@ record UnknownOutcomeDiagnostic(DeadLetterQueries queries) implements Diagnostic
 
   @Override
   public List<Finding> run() {
-    long open =
-        queries.countUnresolved(
-            new DeadLetterFilter(
-                Cause.OUTCOME_UNKNOWN, DeadLetter.State.OPEN, null, null, null, null, null, null));
+    long open = queries.countPossiblyArrived();
     return open == 0
         ? List.of()
         : List.of(
             Finding.warning(
                 "Emails with an unknown outcome: " + open + ".",
-                "Resolve those that `kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN` shows."));
+                "Resolve those that `kabar dead-letters list --state OPEN` marks with \"May have arrived\"."));
   }
 }

@@ -56,7 +56,7 @@ final class Operator {
     }
     List<UUID> unknown =
         selected.stream()
-            .filter(each -> each.required("cause").asString().equals("OUTCOME_UNKNOWN"))
+            .filter(each -> each.required("mayHaveArrived").asBoolean())
             .map(Operator::emailOf)
             .toList();
     List<UUID> others =

@@ -55,7 +55,9 @@ final class Views {
                     each.equals(emails.getFirst())
                         || !each.required("situation").asString().equals("SENT"))
             .toList();
-    values(opened, "orderId").forEach(order -> checkPage(order, emails));
+    JsonNode deadLetters =
+        world.notificationService.get("/dead-letters?state=OPEN&limit=500").required("letters");
+    values(opened, "orderId").forEach(order -> checkPage(order, emails, deadLetters));
     opened.stream().filter(each -> each.hasNonNull("key")).forEach(this::checkSearch);
     requireSame(
         "the count",
@@ -69,10 +71,18 @@ final class Views {
   }
 
   /** The page also shows emails that notification-service has not heard of yet. */
-  private void checkPage(String order, List<JsonNode> emails) {
+  private void checkPage(String order, List<JsonNode> emails, JsonNode deadLetters) {
     Map<UUID, List<JsonNode>> page = new HashMap<>();
     for (JsonNode email : world.notificationService.get("/orders/" + order).required("emails")) {
       page.put(idOf(email), sharedFields(email));
+      for (JsonNode letter : deadLetters) {
+        if (email.required("id").equals(letter.get("eventId"))) {
+          requireSame(
+              "the page of " + letter,
+              email.required("mayHaveArrived"),
+              letter.required("mayHaveArrived"));
+        }
+      }
       Guarantee.VIEWS_AGREE.require(
           !email.required("needsAttention").asBoolean()
               || emails.stream().anyMatch(each -> idOf(each).equals(idOf(email))),

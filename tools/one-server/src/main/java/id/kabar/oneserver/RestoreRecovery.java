@@ -29,7 +29,7 @@ public record RestoreRecovery(
       1. Unless the shop's table has kept them, repeat support's address corrections since the backup, then the erasures and discards. Use their original options, such as `--former-only`.
       2. If `./kabar reconcile` names an unchecked period, have the shop report again what happened then, with corrected addresses and the original times, and without erased customers. Added tracking, requested emails and reports without their time can be mailed twice. Before sending resumes, repeat the erasures since the backup. Then run `./kabar reconcile --accept-restore`.
       3. If sending is paused and should not be, run `./kabar notifications resume --reason TEXT`. Run `./kabar backup`.
-      4. Search the provider's log for each email of `./kabar dead-letters list --cause OUTCOME_UNKNOWN --state OPEN --copies=false`. If it is there, run `./kabar dead-letters arrived ID...`, otherwise `./kabar dead-letters replay ID... --force --reason TEXT`. To decide once for all of the shop's copies, pass `--copies` instead of ids.
+      4. Resolve what `./kabar emails --attention` lists, including bounces. Search the provider's log for each email that may have arrived; `./kabar dead-letters list --state OPEN` shows its id and Message-ID. If it is there, run `./kabar dead-letters arrived ID...`, otherwise `./kabar dead-letters replay ID... --force --reason TEXT`. To decide once for all of the shop's copies, pass `--copies` instead of ids.
       5. Retry or dismiss the failed rows that `./kabar shop-outbox` lists, and run `./kabar doctor --strict`. On a new machine, set up TLS and the backup schedule again.
       """;
 
@@ -79,7 +79,7 @@ public record RestoreRecovery(
     long doubted = notifications.get("/waiting-emails?limit=1").path("mayHaveBeenSent").asLong(0);
     JsonNode causes = notifications.get("/dead-letters/causes");
     Terminal.info(
-        "Waiting emails: %s. May have been sent, counting the shop's copies too: %s. Dead letters with an unknown outcome: %s.",
+        "Waiting emails: %s. May have been sent, counting the shop's copies too: %s. Dead letters with the cause OUTCOME_UNKNOWN: %s.",
         waiting, doubted, causes.at("/OUTCOME_UNKNOWN/OPEN").asLong(0));
     Terminal.info(
         "Open bounces: %s. If support's resend of a failed email was still waiting, it is lost, and `./kabar dead-letters list --state OPEN` shows that email again.",

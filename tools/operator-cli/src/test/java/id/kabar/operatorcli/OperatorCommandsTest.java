@@ -164,7 +164,7 @@ class OperatorCommandsTest {
           """
           {"dryRun":false,"matched":2,"arrived":2,"notLookedAt":0} | Recorded as arrived: 2 of 2 matching open dead letters.
           {"dryRun":true,"matched":2,"arrived":2,"notLookedAt":0}  | Would be recorded as arrived: 2 of 2
-          {"dryRun":false,"matched":7,"arrived":2,"notLookedAt":4} | Skipped, because their outcome is known: 1.
+          {"dryRun":false,"matched":7,"arrived":2,"notLookedAt":4} | Skipped, because their cause is not OUTCOME_UNKNOWN: 1.
           {"dryRun":false,"matched":7,"arrived":2,"notLookedAt":4} | Beyond the limit: 4.
           """)
   void arrivalsAreReportedInSentences(String response, String sentence) throws IOException {
@@ -183,6 +183,24 @@ class OperatorCommandsTest {
     assertThat(output(response, "dead-letters", "replay", "7", "9", "--dry-run"))
         .containsPattern("dryRun +true\nmatched +3\nrefusals.TOO_MANY_REPLAYS +1\n")
         .contains("9  TOO_MANY_REPLAYS  It came back.");
+  }
+
+  @Test
+  void deadLetterThatIsSkippedDespiteItsIdHasAKnownOutcome() throws IOException {
+    assertThat(output("{\"matched\":1}", "dead-letters", "arrived", "7"))
+        .contains("their outcome is known: 1.");
+  }
+
+  @Test
+  void listMarksTheDeadLettersThatMayHaveArrived() throws IOException {
+    String page =
+        """
+        {"letters":[{"id":7,"detail":"first","mayHaveArrived":true},{"id":6,"mayHaveArrived":false}]}
+        """;
+
+    assertThat(output(page, "dead-letters", "list"))
+        .contains("first\n    May have arrived.")
+        .containsOnlyOnce("May have");
   }
 
   @Test

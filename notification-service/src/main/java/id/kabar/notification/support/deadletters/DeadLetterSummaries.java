@@ -110,7 +110,8 @@ public class DeadLetterSummaries {
           email.orderNumber(),
           false,
           MaskedAddress.of(email.to()),
-          known.messageId());
+          known.messageId(),
+          known.mayHaveArrived());
     }
     Order order = orders.order(aggregate);
     return new DeadLetterSummary(
@@ -121,7 +122,8 @@ public class DeadLetterSummaries {
         order.orderNumber(),
         false,
         requested ? null : MaskedAddress.of(order.customerEmail()),
-        known.messageId());
+        known.messageId(),
+        known.mayHaveArrived());
   }
 
   private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
@@ -132,6 +134,7 @@ public class DeadLetterSummaries {
         requested
             ? EmailKinds.qualifiedType(EmailKinds.REQUESTED_TYPE, event.text("kind"))
             : Objects.requireNonNullElse(deadLetter.type(), EmailKinds.RECEIPT_TYPE);
+    boolean mayHaveArrived = queries.mayHaveArrived(deadLetter);
     return new DeadLetterSummary(
         deadLetter,
         deadLetter.eventId() == null ? null : kinds.nameOf(type),
@@ -140,16 +143,17 @@ public class DeadLetterSummaries {
         event.text("orderNumber"),
         false,
         address == null || address.equals(OrderService.WITHHELD) ? null : MaskedAddress.of(address),
-        messageId(deadLetter, event.content(), kinds.brandOf(type, event)));
+        mayHaveArrived || deadLetter.cause() == Cause.OUTCOME_UNKNOWN
+            ? messageId(deadLetter, event.content(), kinds.brandOf(type, event))
+            : null,
+        mayHaveArrived);
   }
 
   /** A repeated report was mailed under the id of the other event, if at all. */
   private @Nullable String messageId(
       DeadLetter deadLetter, Content content, @Nullable String brand) {
     UUID eventId = deadLetter.eventId();
-    if (eventId == null
-        || deadLetter.cause() != Cause.OUTCOME_UNKNOWN
-        || deadLetter.reason() == FailureReason.REPORTED_AGAIN) {
+    if (eventId == null || deadLetter.reason() == FailureReason.REPORTED_AGAIN) {
       return null;
     }
     if (content instanceof Content.Mime mime && mime.messageId() != null) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param customer the recipient, masked
  * @param messageId what to search a mail server's log for; only for an unknown outcome of this
  *     event
+ * @param mayHaveArrived whether it is open and the provider may have accepted its email
  */
 record DeadLetterSummary(
     @JsonUnwrapped DeadLetter letter,
@@ -23,10 +24,11 @@ record DeadLetterSummary(
     @Nullable String orderNumber,
     boolean copy,
     @Nullable String customer,
-    @Nullable String messageId) {
+    @Nullable String messageId,
+    boolean mayHaveArrived) {
 
   DeadLetterSummary asCopyTo(@Nullable String recipient) {
     return new DeadLetterSummary(
-        letter, kind, key, standalone, orderNumber, true, recipient, messageId);
+        letter, kind, key, standalone, orderNumber, true, recipient, messageId, mayHaveArrived);
   }
 }

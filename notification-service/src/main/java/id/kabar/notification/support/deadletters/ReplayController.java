@@ -203,7 +203,10 @@ class ReplayController {
     return new Discarded(request.isDryRun(), matched, discarded, notLookedAt);
   }
 
-  /** The result of "It arrived", which skips the matches that have another cause. */
+  /**
+   * The result of "It arrived", which closes a dead letter with another cause than OUTCOME_UNKNOWN
+   * only if its id is given and it may have arrived.
+   */
   record Arrived(boolean dryRun, long matched, int arrived, long notLookedAt) {}
 
   @Operation(summary = "Close matching unknown outcomes as arrived")
@@ -212,7 +215,13 @@ class ReplayController {
     String reason = Problems.optionalReason(request.reason());
     long matched = queries.countUnresolved(request.filter());
     List<DeadLetter> found = matching(request);
-    var unknown = found.stream().filter(each -> each.cause() == Cause.OUTCOME_UNKNOWN).toList();
+    var unknown =
+        found.stream()
+            .filter(
+                each ->
+                    each.cause() == Cause.OUTCOME_UNKNOWN
+                        || (request.ids() != null && queries.mayHaveArrived(each)))
+            .toList();
     int arrived =
         request.isDryRun()
             ? unknown.size()

@@ -6,10 +6,12 @@ import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.operators.diagnostics.Diagnostic;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 /** What an operator sees of the unknown outcomes after a restore, and closes as arrived. */
@@ -17,6 +19,8 @@ class UnknownOutcomesIT extends RunningService {
 
   /** Before this installation, so no idempotency key protects its email. */
   private static final String ROW_AT = "2020-01-02T03:04:05Z";
+
+  @Autowired private Diagnostic unknownOutcomeDiagnostic;
 
   @Test
   void deadLetterAndHistoryShowTheMessageIdAndTheTimeOfTheRow() {
@@ -67,6 +71,36 @@ class UnknownOutcomesIT extends RunningService {
     assertThat(get("/dead-letters/" + idOf(events.getFirst())).at("/history/0/action").asString())
         .isEqualTo("ARRIVED");
     assertThat(PROVIDER.callsOf(events.getFirst())).isEmpty();
+  }
+
+  @Test
+  void rejectedEmailThatMayHaveArrivedIsCountedMarkedAndClosedOnlyByItsId() {
+    UUID event = rejected();
+    String path = "/dead-letters/" + idOf(event);
+    var findings = unknownOutcomeDiagnostic.run();
+    JsonNode before = get(path).required("letter");
+
+    // A restore leaves this in the ledger for an email that is open in the backup.
+    jdbc.sql(
+            "update processed_event set unknown_since = now(), unknown_provider = 'unknown' where event_id = ?")
+        .param(event)
+        .update();
+
+    assertThat(unknownOutcomeDiagnostic.run()).isNotEmpty().isNotEqualTo(findings);
+    JsonNode letter = get(path).required("letter");
+    assertThat(List.of(before, letter))
+        .map(each -> each.required("mayHaveArrived").asBoolean())
+        .containsExactly(false, true);
+    assertThat(letter.required("messageId").asString()).isEqualTo("<" + event + "@kabar.id>");
+
+    post("/dead-letters/arrived", "{\"cause\":\"REJECTED\"}").expect(200);
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
+
+    assertThat(post("/dead-letters/arrived", "{\"ids\":[" + idOf(event) + "]}").text())
+        .contains("\"arrived\":1");
+    assertThat(stateOf(event)).isEqualTo("SENT");
+    assertThat(get(path).requiredAt("/letter/mayHaveArrived").asBoolean()).isFalse();
+    assertThat(unknownOutcomeDiagnostic.run()).isEqualTo(findings);
   }
 
   @Test

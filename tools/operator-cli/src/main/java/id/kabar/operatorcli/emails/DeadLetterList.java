@@ -66,6 +66,9 @@ public final class DeadLetterList {
                   + ": "
                   + Table.text(letter, "detail"),
               WIDTH));
+      if (letter.path("mayHaveArrived").asBoolean(false)) {
+        Terminal.info("    May have arrived.");
+      }
       printLogClues(letter);
     }
     if (letters.isEmpty()) {

@@ -353,10 +353,14 @@ public final class DeadLetters implements Callable<Integer> {
   @Command(description = "Record that emails with an unknown outcome arrived; they count as sent.")
   int arrived(@Mixin OperatorCall call, @Mixin Selection selection) {
     selection.require();
-    return selection.post(call, "/arrived", (_, report) -> report, DeadLetters::printArrivals);
+    return selection.post(
+        call,
+        "/arrived",
+        (_, report) -> report,
+        report -> printArrivals(report, selection.ids != null));
   }
 
-  private static void printArrivals(JsonNode report) {
+  private static void printArrivals(JsonNode report, boolean byId) {
     long matched = report.path("matched").asLong(0);
     long arrived = report.path("arrived").asLong(0);
     long left = report.path("notLookedAt").asLong(0);
@@ -366,7 +370,11 @@ public final class DeadLetters implements Callable<Integer> {
         arrived,
         matched);
     if (matched > arrived + left) {
-      Terminal.info("Skipped, because their outcome is known: %s.", matched - arrived - left);
+      Terminal.info(
+          byId
+              ? "Skipped, because their outcome is known: %s."
+              : "Skipped, because their cause is not OUTCOME_UNKNOWN: %s. Pass the ids of those that arrived.",
+          matched - arrived - left);
     }
     if (left > 0) {
       Terminal.info("Beyond the limit: %s. Repeat the command with --cause OUTCOME_UNKNOWN.", left);
