@@ -64,6 +64,11 @@ class OneServerIT extends ServerWithShop {
               awaitEmail("row-between");
             });
     kabar("doctor --strict");
+    assertThat(
+            sh("docker compose exec -T notifications-db psql -U notification_service -d notifications -XAtc 'select count(*) from last_backup' </dev/null")
+                .lines())
+        .as("the backup has recorded its time")
+        .contains("1");
 
     if (PROOF) {
       upgrade();

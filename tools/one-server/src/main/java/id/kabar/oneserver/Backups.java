@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -63,8 +64,20 @@ final class Backups {
 
   private final ServerFolder server;
   private final Path folder;
+  private final LongSupplier freeBytes;
 
+  /** The folder may be missing, or on another disk than the server folder. */
   Backups(ServerFolder server) {
+    this(
+        server,
+        () ->
+            (Files.exists(server.backups()) ? server.backups() : server.path())
+                .toFile()
+                .getUsableSpace());
+  }
+
+  Backups(ServerFolder server, LongSupplier freeBytes) {
+    this.freeBytes = freeBytes;
     this.server = server;
     this.folder = server.backups();
   }
@@ -201,17 +214,52 @@ final class Backups {
 
   BackupStatus status(Instant now) {
     try {
-      Optional<Duration> age =
-          newestFirst().stream()
-              .filter(file -> !isReplacedState(file))
-              .flatMap(file -> open(file).stream())
-              .map(backup -> Duration.between(backup.manifest().createdAt(), now))
-              .filter(since -> !since.isNegative())
-              .findFirst();
-      return new BackupStatus(age.orElse(null), Files.exists(restoreMarker()));
+      BackupFile last = last(now).orElse(null);
+      return new BackupStatus(
+          last == null ? null : Duration.between(last.manifest().createdAt(), now),
+          Files.exists(restoreMarker()),
+          last == null ? 0 : Files.size(last.path()),
+          freeBytes.getAsLong());
     } catch (IOException e) {
       throw failure(e);
     }
+  }
+
+  /** Rejects a backup that could fill the disk, which the databases usually share. */
+  void requireSpace(Instant now) throws IOException {
+    BackupStatus status = status(now);
+    if (status.missingBytes() > 0) {
+      throw new ServerFailed(
+          "No backup was made, and nothing was deleted. %s %s"
+              .formatted(
+                  status.describeSpace(),
+                  howToFree(status.missingBytes(), last(now).orElseThrow().path())));
+    }
+  }
+
+  /** Names the oldest files that suffice, but never the last backup or one of other databases. */
+  private String howToFree(long bytes, Path last) throws IOException {
+    var files = new StringBuilder();
+    long freed = 0;
+    for (Path file : byLineage(last).getOrDefault(true, List.of()).reversed()) {
+      if (freed < bytes && file.compareTo(last) < 0) {
+        files.append("\n  ").append(file);
+        freed += Files.size(file);
+      }
+    }
+    if (freed >= bytes) {
+      return "Enlarge the disk, or lower --keep and remove these files:" + files;
+    }
+    return "Enlarge the disk, or free other space on it."
+        + (files.isEmpty() ? "" : " Removing these files frees only a part:" + files);
+  }
+
+  private Optional<BackupFile> last(Instant now) throws IOException {
+    return newestFirst().stream()
+        .filter(file -> !isReplacedState(file))
+        .flatMap(file -> open(file).stream())
+        .filter(backup -> !backup.manifest().createdAt().isAfter(now))
+        .findFirst();
   }
 
   private List<Path> newestFirst() throws IOException {

@@ -17,6 +17,17 @@ import org.jspecify.annotations.Nullable;
 /** Backs up a server folder while its services run. */
 public final class ServerBackup {
 
+  /** A server that is not upgraded yet has neither the table nor the alert. */
+  private static final String RECORD_TIME =
+      """
+      do $$ begin
+        if to_regclass('public.last_backup') is not null then
+          insert into public.last_backup (completed_at) values (now())
+          on conflict (only_row) do update set completed_at = excluded.completed_at;
+        end if;
+      end $$
+      """;
+
   private final ServerFolder folder;
   private final Containers containers;
   private final Backups backups;
@@ -27,9 +38,13 @@ public final class ServerBackup {
   }
 
   ServerBackup(ServerFolder folder, Compose compose, InstantSource clock) {
+    this(folder, compose, clock, new Backups(folder));
+  }
+
+  ServerBackup(ServerFolder folder, Compose compose, InstantSource clock, Backups backups) {
     this.folder = folder;
     this.containers = new Containers(folder, compose);
-    this.backups = new Backups(folder);
+    this.backups = backups;
     this.clock = clock;
   }
 
@@ -40,8 +55,10 @@ public final class ServerBackup {
    */
   public Path run(@Nullable Integer keep) {
     try (var _ = backups.lock()) {
+      backups.requireSpace(clock.instant());
       Path file = writeComplete(Occasion.REGULAR);
       Terminal.good("Wrote %s (%,d bytes)", file, Files.size(file));
+      recordTime();
       if (keep != null) {
         backups.prune(file, keep).forEach(old -> Terminal.info("Deleted %s", old));
       }
@@ -49,6 +66,17 @@ public final class ServerBackup {
       return file;
     } catch (IOException e) {
       throw backups.failure(e);
+    }
+  }
+
+  /** From then on, notification-service raises an alert if no further backup follows. */
+  private void recordTime() {
+    try {
+      containers.query(Database.NOTIFICATIONS, RECORD_TIME, backups.work());
+    } catch (ServerFailed | IOException e) {
+      Terminal.error(
+          "warning: the backup is complete, but its time was not recorded, so the alert for overdue backups does not count it. %s",
+          e.getMessage());
     }
   }
 

@@ -41,6 +41,11 @@ final class GivenServer implements Compose, InstantSource {
   /** Runs during each step. */
   Consumer<String> during = _ -> {};
 
+  long freeBytes = Long.MAX_VALUE;
+
+  /** How often the time of a backup was recorded; the failing step for that is "record". */
+  int recordedBackups;
+
   private final Path root;
   private Instant now = Instant.parse("2026-12-01T00:00:00Z");
 
@@ -75,7 +80,10 @@ final class GivenServer implements Compose, InstantSource {
   }
 
   Path backUp(@Nullable Integer keep) {
-    Path file = new ServerBackup(folder, this, this).run(keep);
+    Path file =
+        new ServerBackup(
+                folder, this, InstantSource.fixed(instant()), new Backups(folder, () -> freeBytes))
+            .run(keep);
     steps.clear();
     return file;
   }
@@ -106,6 +114,10 @@ final class GivenServer implements Compose, InstantSource {
   @Override
   public int run(ServerFolder on, Redirect input, Redirect output, String... arguments) {
     List<String> words = List.of(arguments);
+    if (words.contains("notifications-db") && words.toString().contains("last_backup")) {
+      recordedBackups++;
+      return failing.equals("record") ? 1 : 0;
+    }
     String step =
         switch (words.getFirst()) {
           case "up" -> words.contains("orders-db") ? "start databases" : "start";

@@ -1,10 +1,13 @@
 package id.kabar.oneserver;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.serviceclient.Programs;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -49,6 +52,67 @@ class ServerBackupTest {
     assertThatThrownBy(() -> server.backUp(1)).hasMessageContaining("Failed to dump");
 
     assertThat(server.backups()).containsExactly(good);
+  }
+
+  @Test
+  void onlyACompleteRegularBackupRecordsItsTime() throws IOException {
+    Path file = server.backUp(null);
+    assertThat(server.recordedBackups).isOne();
+
+    server.upgrade("1.9.1");
+    server.restore(file, server.folder.path(), "1.9.1");
+    server.failing = "pg_dump orders-db";
+    assertThatThrownBy(() -> server.backUp(null)).hasMessageContaining("Failed to dump");
+
+    assertThat(server.recordedBackups).isOne();
+  }
+
+  @Test
+  void failureToRecordTheTimeOnlyWarns() throws IOException {
+    server.backUp(1);
+    server.failing = "record";
+    var errors = new ByteArrayOutputStream();
+    PrintStream standardError = System.err;
+    System.setErr(new PrintStream(errors, true, UTF_8));
+    try {
+      Path file = server.backUp(1);
+
+      assertThat(server.backups()).containsExactly(file);
+      assertThat(errors.toString(UTF_8)).contains("its time was not recorded");
+    } finally {
+      System.setErr(standardError);
+    }
+  }
+
+  @Test
+  void requiresThreeTimesTheLastBackupAndNamesTheOldestFilesThatSuffice() throws IOException {
+    List<Path> files = List.of(server.backUp(3), server.backUp(3), server.backUp(3));
+    server.freeBytes = 3 * Files.size(files.getLast()) - 1;
+
+    assertThatThrownBy(() -> server.backUp(1))
+        .hasMessageEndingWith("remove these files:\n  " + files.getFirst());
+    assertThat(server.steps).isEmpty();
+    assertThat(server.backups()).isEqualTo(files);
+
+    server.freeBytes++;
+    assertThat(server.backUp(1)).exists();
+  }
+
+  @Test
+  void neverSuggestsRemovingTheLastBackupOrOneOfOtherDatabases() {
+    server.backUp(null);
+    server.migratedAt = "2";
+    Path older = server.backUp(null);
+    server.backUp(null);
+    server.freeBytes = 0;
+
+    assertThatThrownBy(() -> server.backUp(1)).hasMessageEndingWith("only a part:\n  " + older);
+  }
+
+  @Test
+  void measuresTheFreeSpaceAlsoWithoutAFolderOfBackups() {
+    assertThat(new Backups(new ServerFolder(root)).status(server.instant()).freeBytes())
+        .isPositive();
   }
 
   @Test

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
     name = "backup",
     description = {
       "Write both databases, the settings and the templates into one file in backups/.",
-      "The services keep running. Needs no terminal, and exits with 1 if no complete backup was made."
+      "The services keep running. Requires free space of three times the last backup, and records its time for the alert about overdue backups. Needs no terminal, and exits with 1 if no complete backup was made."
     })
 public final class Backup implements Runnable {
 

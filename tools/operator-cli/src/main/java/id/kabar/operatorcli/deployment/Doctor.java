@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "doctor",
     description = {
       "Check a deployment and print a fix for each problem.",
-      "Covers the databases, the shop's outbox, topics, provider login, templates, access settings and reconciliation, and in a server folder the age of the last backup. Sends no email. Exits with 1 if it finds an error."
+      "Covers the databases, the shop's outbox, topics, provider login, templates, access settings and reconciliation, and in a server folder the age of the last backup and the free disk space. Sends no email. Exits with 1 if it finds an error."
     })
 public final class Doctor implements Callable<Integer> {
 
@@ -48,9 +48,7 @@ public final class Doctor implements Callable<Integer> {
       for (OperatorApi service : SERVICES) {
         findings.addAll(shown(service.label(), examine(deployment, service, backups.isPresent())));
       }
-      backups
-          .map(BackupStatus::assess)
-          .ifPresent(finding -> findings.addAll(shown(finding.service(), List.of(finding))));
+      backups.ifPresent(status -> findings.addAll(shown("server", status.assess())));
     }
     Report report = new Report(count(findings, "ERROR"), count(findings, "WARNING"), findings);
     if (json) {

@@ -25,9 +25,24 @@ class DoctorTest {
   void oneServerNeedsARecentBackupInsteadOfAStandby(
       @Nullable Duration age, boolean restoring, int code, String text) throws IOException {
     try (FakeDeployment deployment = withoutStandby()) {
-      CommandRun run = deployment.kabar(new BackupStatus(age, restoring), "doctor", "--strict");
+      CommandRun run =
+          deployment.kabar(
+              new BackupStatus(age, restoring, 0, Long.MAX_VALUE), "doctor", "--strict");
 
       assertThat(run.output()).contains(text).doesNotContain("No standby");
+      assertThat(run.code()).isEqualTo(code);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1600, OK, 0", "1599, WARNING, 0", "600, WARNING, 0", "599, ERROR, 1"})
+  void warnsBeforeTheDiskIsTooFullForABackup(long freeMegabytes, String severity, int code)
+      throws IOException {
+    var status = new BackupStatus(Duration.ZERO, false, 200_000_000, freeMegabytes * 1_000_000);
+    try (FakeDeployment deployment = withoutStandby()) {
+      CommandRun run = deployment.kabar(status, "doctor");
+
+      assertThat(run.output()).containsPattern(severity + " +disk: .* requires 600.0 MB");
       assertThat(run.code()).isEqualTo(code);
     }
   }
