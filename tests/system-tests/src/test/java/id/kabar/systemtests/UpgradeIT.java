@@ -156,35 +156,98 @@ class UpgradeIT {
   @Test
   void dataOf33e5667OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("33e5667"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      assertRepeatsTheLostChanges(kabar);
-
-      resumeAndAssertCancellationsBrandAndSecret(
-          kabar,
-          Map.of(
-              "written1", List.of(),
-              "written2", List.of("Grüße written2"),
-              "written3", List.of("Grüße written3"),
-              "private1", List.of("Grüße private1")));
-
-      List.of("written2", "written3", "private1").forEach(it -> assertSentAsWritten(kabar, it));
-      assertPreviewed(kabar, "W/1", "Grüße written1");
-      assertPreviewed(kabar, "W/2", "Grüße written2");
-      for (String key : List.of("private1", "written3")) {
-        JsonNode email = requested(kabar, "key=" + key);
-        assertThat(email.required("private").asBoolean()).as(key).isTrue();
-        kabar.management(Kabar.NOTIFICATION).call("GET", previewOf(email), null).expect(409);
-      }
-      assertThat(
-              database(kabar.stack(), "shop")
-                  .sql(
-                      "select concat_ws(' ', type, status, left(outcome, 4)) from kabar_outbox where id in (1, 4, 5) order by id")
-                  .query(String.class)
-                  .list())
-          .containsExactly("email done sent", "kabar-erasure done", "kabar-correction done");
-      assertHasMetricsOf("20ffe7b", kabar); // 33e5667 added metrics to only one service
-      assertHasMetricsOf("33e5667", Kabar.NOTIFICATION, kabar);
+      resumeAndAssertMessagesAndChanges(kabar, Map.of());
+      reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
     }
+  }
+
+  @Test
+  void dataOf9aaf265OpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("9aaf265"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      List<String> waiting = List.of("mime2", "mime3", "mime4", "bulk1");
+      Map<String, List<String>> subjects =
+          new HashMap<>(Map.of("mime1", List.of(), "attention1", List.of()));
+      waiting.forEach(name -> subjects.put(name, List.of(name)));
+      resumeAndAssertMessagesAndChanges(kabar, subjects);
+
+      waiting.forEach(name -> assertTextIsIntact(kabar, name));
+      List.of("mime3", "bulk1").forEach(key -> assertPrivate(kabar, key));
+      assertPreviewed(kabar, "key=mime1", "Order mime1");
+      assertThat(
+              kabar
+                  .management(Kabar.NOTIFICATION)
+                  .get("/orders?orderNumber=M/1")
+                  .findValuesAsString("subject"))
+          .contains("Order mime1");
+      assertThat(outcomeOf(kabar, "mime1")).startsWith("sent ");
+      assertThat(outcomeOf(kabar, "attention1")).matches("attention .+ REJECTED");
+
+      assertThat(kabar.operator().replay("REJECTED", 10)).isOne();
+
+      Kabar.patiently("the outcome of the replay")
+          .until(() -> outcomeOf(kabar, "attention1").startsWith("sent "));
+      assertTextIsIntact(kabar, "attention1");
+      assertWelcomeIsSent(kabar);
+    }
+  }
+
+  private static void assertTextIsIntact(Kabar kabar, String customer) {
+    assertThat(kabar.provider().messagesFor(customer + "@example.com"))
+        .as(customer)
+        .map(email -> email.required("text").asString().strip())
+        .containsExactly("Grüße, 12 €");
+  }
+
+  /** The outcome in the row of a requested email; empty if it has none. */
+  private static String outcomeOf(Kabar kabar, String key) {
+    return database(kabar.stack(), "shop")
+        .sql("select outcome from kabar_outbox where split_part(outcome, ' ', 2) = ?")
+        .param(requested(kabar, "key=" + key).required("eventId").asString())
+        .query(String.class)
+        .optional()
+        .orElse("");
+  }
+
+  /**
+   * Checks what every archive since 33e5667 has.
+   *
+   * @param others the subjects that the archive's other customers must receive
+   */
+  private static void resumeAndAssertMessagesAndChanges(
+      Kabar kabar, Map<String, List<String>> others) throws IOException {
+    assertRepeatsTheLostChanges(kabar);
+
+    Map<String, List<String>> subjects = new HashMap<>(others);
+    subjects.putAll(
+        Map.of(
+            "written1", List.of(),
+            "written2", List.of("Grüße written2"),
+            "written3", List.of("Grüße written3"),
+            "private1", List.of("Grüße private1")));
+    resumeAndAssertCancellationsBrandAndSecret(kabar, subjects);
+
+    List.of("written2", "written3", "private1").forEach(it -> assertSentAsWritten(kabar, it));
+    assertPreviewed(kabar, "reference=W/1", "Grüße written1");
+    assertPreviewed(kabar, "reference=W/2", "Grüße written2");
+    List.of("private1", "written3").forEach(key -> assertPrivate(kabar, key));
+    assertThat(outcomeOf(kabar, "written1")).startsWith("sent ");
+    assertThat(
+            database(kabar.stack(), "shop")
+                .sql(
+                    "select concat_ws(' ', type, status, outcome) from kabar_outbox where type like 'kabar-%' order by id")
+                .query(String.class)
+                .list())
+        .containsExactly("kabar-erasure done", "kabar-correction done");
+    // 33e5667 added metrics to only one service, and 9aaf265 added none.
+    assertHasMetricsOf("20ffe7b", kabar);
+    assertHasMetricsOf("33e5667", Kabar.NOTIFICATION, kabar);
+  }
+
+  private static void assertPrivate(Kabar kabar, String key) {
+    JsonNode email = requested(kabar, "key=" + key);
+    assertThat(email.required("private").asBoolean()).as(key).isTrue();
+    kabar.management(Kabar.NOTIFICATION).call("GET", previewOf(email), null).expect(409);
   }
 
   private static void assertRepeatsTheLostChanges(Kabar kabar) {
@@ -216,8 +279,8 @@ class UpgradeIT {
         .containsExactly("logo.gif logo");
   }
 
-  private static void assertPreviewed(Kabar kabar, String reference, String subject) {
-    String preview = previewOf(requested(kabar, "reference=" + reference));
+  private static void assertPreviewed(Kabar kabar, String query, String subject) {
+    String preview = previewOf(requested(kabar, query));
     assertThat(kabar.management(Kabar.NOTIFICATION).get(preview).required("subject").asString())
         .isEqualTo(subject);
   }
@@ -350,7 +413,21 @@ class UpgradeIT {
 
     kabar.operate(Kabar.RELAY, "/outbox/resume", Map.of());
     kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "upgraded"));
-    assertThat(kabar.operator().replay("REJECTED", 10)).isEqualTo(1);
+    var rejected =
+        Map.of(
+            "cause",
+            "REJECTED",
+            "orderId",
+            order(kabar, "rejected1@example.com"),
+            "reason",
+            "upgraded");
+    assertThat(
+            kabar
+                .management(Kabar.NOTIFICATION)
+                .post("/dead-letters/replay", rejected)
+                .at("/job/letters")
+                .asInt())
+        .isOne();
 
     // The inbox, Kafka, the outbox, a dead letter, a pending order, and two copies of refunds
     int common = 3 + 2 + 3 + 1 + 1 + 2;
