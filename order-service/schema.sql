@@ -797,7 +797,9 @@ CREATE TABLE public.rejected_report (
     problem json NOT NULL,
     disputed_address text,
     email_reference text COLLATE pg_catalog."C",
-    address_digests bytea[]
+    address_digests bytea[],
+    has_other_errors boolean DEFAULT false NOT NULL,
+    wrong_recipient boolean GENERATED ALWAYS AS (((kind = 'email'::text) AND (NOT has_other_errors) AND ((problem)::jsonb @> '{"errors": [{"field": "to"}], "status": 400}'::jsonb) AND (jsonb_path_query_array((problem)::jsonb, '$."errors"[*]."field"'::jsonpath) <@ '["to"]'::jsonb))) STORED NOT NULL
 );
 
 ALTER TABLE public.rejected_report ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (

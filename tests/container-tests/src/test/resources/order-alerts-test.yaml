@@ -47,3 +47,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "Rows of the shop's outbox have failed, so their customers got no email"}
+  - name: A row has failed only for its recipient
+    interval: 1m
+    input_series:
+      - {series: orders_rejected_reports, values: 1x10}
+      - {series: 'orders_shop_outbox_rows{status="failed"}', values: 1x10}
+      - {series: orders_wrong_recipients_open, values: 1x10}
+      - {series: orders_wrong_recipients_rows, values: 1x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ReportsRejected, exp_alerts: []}
+      - {eval_time: 10m, alertname: ShopOutboxFailed, exp_alerts: []}

@@ -33,6 +33,7 @@ public enum Problem {
   REFERENCE_REUSED(HttpStatus.CONFLICT, "The reference belongs to a different request"),
   EMAIL_KEY_REUSED(HttpStatus.CONFLICT, "The kind and key belong to a different email"),
   REFUND_EXCEEDS_PAYMENT(HttpStatus.CONFLICT, "The refunds would exceed the payment"),
+  CANNOT_BE_HANDLED(HttpStatus.CONFLICT, "Only an operator may dismiss the report"),
   REQUEST_IN_PROGRESS(HttpStatus.CONFLICT, "A request with this key is in progress"),
   ATTACHMENT_EXPIRED(HttpStatus.GONE, "The attachment has expired"),
   BODY_TOO_LARGE(HttpStatus.CONTENT_TOO_LARGE, "The body is too large"),

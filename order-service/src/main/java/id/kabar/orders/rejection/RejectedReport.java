@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderId set if the request's path had one
  * @param reference of a refund or shipment; KIND/KEY of an email
  * @param emailReference the reference in the request of an email
+ * @param wrongRecipient whether it is an email whose recipient is its only error
  */
 public record RejectedReport(
     long id,
@@ -28,4 +29,5 @@ public record RejectedReport(
     int status,
     String type,
     String detail,
-    List<InvalidField> errors) {}
+    List<InvalidField> errors,
+    boolean wrongRecipient) {}

@@ -2,12 +2,16 @@ package id.kabar.orders.rejection;
 
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.api.PlainText;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.TypedText;
+import id.kabar.orders.api.ValidBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.constraints.NotNull;
 import java.security.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists rejected reports, and lets an operator dismiss one. */
+/** Lists rejected reports, and lets an operator or support dismiss one. */
 @RestController
 @RequestMapping(path = "/rejected-reports", produces = MediaType.APPLICATION_JSON_VALUE)
 class RejectedReportController {
@@ -31,7 +35,12 @@ class RejectedReportController {
   @Schema(name = "RejectedReportList")
   record Listing(
       @Schema(description = "The number of all open reports") int open,
-      @Schema(description = "The newest 100") List<RejectedReport> reports) {}
+      @Schema(description = "The newest 100") List<RejectedReport> reports,
+      WrongRecipients wrongRecipients) {}
+
+  record MarkHandled(
+      @Schema(description = "Who has handled it, for the log") @NotNull @PlainText(max = 100)
+          String requestedBy) {}
 
   private final RejectedReports reports;
   private final FailedRows rows;
@@ -52,7 +61,8 @@ class RejectedReportController {
     }
     return new Listing(
         reports.count(),
-        orderNumber == null ? reports.newest() : reports.ofNumber(TypedText.trimmed(orderNumber)));
+        orderNumber == null ? reports.newest() : reports.ofNumber(TypedText.trimmed(orderNumber)),
+        reports.countWrongRecipients());
   }
 
   @Tag(name = "operators")
@@ -64,7 +74,29 @@ class RejectedReportController {
   @ApiResponse(responseCode = "404", description = "No open report has this id")
   @PostMapping("/{id}/dismiss")
   RejectedReport dismissRejectedReport(@PathVariable long id, Principal operator) {
-    reports.rowsOf(id).forEach(rows::dismissByKey); // first: if this fails, the report stays open
+    return dismiss(id, reports.rowsOf(id), operator.getName());
+  }
+
+  @Tag(name = "orders")
+  @Operation(
+      summary = "Dismiss a rejected email whose recipient is its only error",
+      description = "For notification-service. Also deletes its failed rows in the shop's outbox.")
+  @ApiResponse(responseCode = "200", description = "The dismissed report")
+  @ApiResponse(responseCode = "404", description = "No open report has this id")
+  @ApiResponse(responseCode = "409", description = "The report has another error")
+  @PostMapping(path = "/{id}/handled", consumes = MediaType.APPLICATION_JSON_VALUE)
+  RejectedReport markRejectedReportHandled(
+      @PathVariable long id, @RequestBody(required = true) @ValidBody MarkHandled request) {
+    List<String> rowKeys = reports.rowsOf(id); // first, so that the check covers all of them
+    if (reports.needsOperator(id)) {
+      throw Problem.CANNOT_BE_HANDLED.exception(
+          "Only an email whose recipient is its only error can be marked as handled. An operator can dismiss this report with `kabar rejected --dismiss`.");
+    }
+    return dismiss(id, rowKeys, request.requestedBy());
+  }
+
+  private RejectedReport dismiss(long id, List<String> rowKeys, String operator) {
+    rowKeys.forEach(rows::dismissByKey); // first: if this fails, the report stays open
     RejectedReport report =
         reports
             .dismiss(id)
@@ -73,7 +105,7 @@ class RejectedReportController {
                     Problem.NOT_FOUND.exception("No open rejected report has the id " + id + "."));
     log.info(
         "Operator {} dismissed the rejected {}",
-        operator.getName(),
+        operator,
         new Report(report.kind(), report.orderId(), report.orderNumber(), null).describe());
     return report;
   }

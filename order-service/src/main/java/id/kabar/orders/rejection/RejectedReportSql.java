@@ -28,6 +28,8 @@ final class RejectedReportSql {
         on conflict (coalesce(order_number, order_id::text), kind, reference) do update
         set attempts = r.attempts + 1, last_at = now(),
             disputed_address = coalesce(excluded.disputed_address, r.disputed_address),
+            has_other_errors = not r.wrong_recipient
+              and exists (select from rejected_row where report_id = r.id and row_key is distinct from cast(:row as text)),
             problem = case when excluded.disputed_address is null and r.disputed_address is not null
                             and exists (select from rejected_row where report_id = r.id and row_key is distinct from cast(:row as text))
                            then r.problem else excluded.problem end -- the error of another report ends no dispute
@@ -192,6 +194,17 @@ final class RejectedReportSql {
   static final String HAS_ROW = "select exists (select from rejected_row where row_key = :row)";
 
   static final String COUNT = "select count(*) from rejected_report";
+
+  static final String COUNT_WRONG_RECIPIENTS =
+      """
+      select count(*) as open, count(*) filter (where first_at > now() - interval '1 hour') as last_hour, max(first_at) as latest_at,
+             (select count(*) from rejected_row join rejected_report r on r.id = report_id where r.wrong_recipient) as rows
+      from rejected_report
+      where wrong_recipient
+      """;
+
+  static final String NEEDS_OPERATOR =
+      "select exists (select from rejected_report where id = :id and not wrong_recipient)";
 
   static final String DISMISS = "delete from rejected_report where id = :id returning *";
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,12 +48,28 @@ public class RejectedReports {
 
   private final JdbcClient jdbc;
   private volatile double sampledCount = Double.NaN;
+  private volatile @Nullable WrongRecipients sampledWrong;
 
   RejectedReports(JdbcClient jdbc, MeterRegistry meters) {
     this.jdbc = jdbc;
     Gauge.builder("orders.rejected.reports", () -> sampledCount)
         .description("Rejected reports that were neither repeated successfully nor dismissed")
         .register(meters);
+    gauge("open", WrongRecipients::open)
+        .description("Rejected emails whose recipient is their only error")
+        .register(meters);
+    gauge("rows", WrongRecipients::rows)
+        .description("Failed rows whose recipient is their only error")
+        .register(meters);
+    gauge("last.hour", WrongRecipients::lastHour)
+        .description("Open wrong recipients of the last hour")
+        .register(meters);
+  }
+
+  private Gauge.Builder<?> gauge(String name, Function<WrongRecipients, Number> value) {
+    return Gauge.builder(
+        "orders.wrong.recipients." + name,
+        () -> Optional.ofNullable(sampledWrong).map(value).orElse(Double.NaN));
   }
 
   /**
@@ -227,6 +244,14 @@ public class RejectedReports {
     return jdbc.sql(RejectedReportSql.COUNT).query(Integer.class).single();
   }
 
+  WrongRecipients countWrongRecipients() {
+    return jdbc.sql(RejectedReportSql.COUNT_WRONG_RECIPIENTS).query(WrongRecipients.class).single();
+  }
+
+  boolean needsOperator(long id) {
+    return jdbc.sql(RejectedReportSql.NEEDS_OPERATOR).param("id", id).query(Boolean.class).single();
+  }
+
   @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
   void pruneAndSample() {
     try {
@@ -239,11 +264,13 @@ public class RejectedReports {
         log.warn("Deleted {} rejected reports that were too old or too many", pruned);
       }
       sampledCount = count();
+      sampledWrong = countWrongRecipients();
     } catch (DataAccessException e) {
       if (!Double.isNaN(sampledCount)) {
         log.warn("Failed to count the rejected reports: {}", e.getMostSpecificCause().getMessage());
       }
       sampledCount = Double.NaN;
+      sampledWrong = null;
     }
   }
 
@@ -270,6 +297,7 @@ public class RejectedReports {
         problem.status(),
         problem.type(),
         problem.describe(),
-        problem.errors());
+        problem.errors(),
+        row.getBoolean("wrong_recipient"));
   }
 }

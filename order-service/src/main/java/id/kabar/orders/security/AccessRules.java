@@ -71,6 +71,7 @@ class AccessRules {
             "/corrections",
             "/orders/*/corrections",
             "/emails/*/recipients",
+            "/rejected-reports/*/handled",
             "/email-outcomes",
             "/email-outcomes/attention")
         .access(shopOnly(Scope.CORRECT, Scope.WRITE));

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -104,10 +106,11 @@ class ApiAccessIT {
     return shop.post("/orders", Shop.ORDER.replace("ani@example.com", email), token);
   }
 
-  @Test
-  void recordingARecipientRequiresTheScopeOfCorrections() throws Exception {
-    String path = "/emails/" + UUID.randomUUID() + "/recipients";
-    String body = "{\"to\": \"ani@example.com\"}";
+  @ParameterizedTest
+  @CsvSource({"/emails/ID/recipients, to", "/rejected-reports/0/handled, requestedBy"})
+  void supportsActionsRequireTheScopeOfCorrections(String route, String field) throws Exception {
+    String path = route.replace("ID", UUID.randomUUID().toString());
+    String body = "{\"" + field + "\": \"ani@example.com\"}";
 
     assertThat(shop.post(path, body, token("orders:correct orders:all", Map.of())).status())
         .isEqualTo(404);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.annotation.DirtiesContext;
@@ -67,6 +68,48 @@ class ShopOutboxOperatorsIT {
 
     assertThat(backlog().at("/rows/0/reference").asString()).isEqualTo(number);
     assertThat(act(row + "/dismiss", "").status()).isEqualTo(200);
+  }
+
+  /** Rows with one key share a report, which has only the error of the latest. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          email   | "to": "ani@gmail"                                            | true
+          email   | "to": "ani@gmail"; "to": "ani@"                              | true
+          email   | "to": "ani@gmail", "expiresAt": "soon"                       | false
+          email   | "to": "ani@gmail", "unknown": 1                              | false
+          email   | "to": "ani@gmail", "message": {"mime": "?"}                  | false
+          email   | "to": "ani@example.com", "unknown": 1; "to": "a@"; "to": "b" | false
+          payment | "to": "ani@gmail"                                            | false
+          """)
+  void supportDismissesOnlyEmailsWhoseRecipientIsTheirOnlyError(
+      String type, String rows, boolean routine) {
+    int before = wrongRecipients("rows");
+    List<String> failed =
+        Stream.of(rows.split(";", -1))
+            .map(
+                fields ->
+                    "{\"kind\": \"note\", \"key\": \"#\", \"orderNumber\": \"#\", " + fields + "}")
+            .map(payload -> failedRow(type, payload.replace("#", number)))
+            .toList();
+    JsonNode report = rejected().get(0);
+    assertThat(report.required("wrongRecipient").asBoolean()).isEqualTo(routine);
+    assertThat(wrongRecipients("rows") - before).isEqualTo(routine ? failed.size() : 0);
+
+    Response response =
+        shop.post(
+            "/rejected-reports/" + report.get("id") + "/handled", "{\"requestedBy\": \"agent\"}");
+
+    assertThat(response.status()).isEqualTo(routine ? 200 : 409);
+    assertThat(TABLE.texts("select id from kabar_outbox order by id"))
+        .isEqualTo(routine ? List.of() : failed);
+    assertThat(rejected()).hasSize(routine ? 0 : 1);
+  }
+
+  private int wrongRecipients(String count) {
+    return shop.get("/rejected-reports").json().requiredAt("/wrongRecipients/" + count).asInt();
   }
 
   @Test
