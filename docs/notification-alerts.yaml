@@ -11,6 +11,11 @@ groups:
         expr: max(notification_stuck_seconds) > 180
         labels: {severity: critical}
         annotations: {summary: "Due work has made no progress for three minutes"}
+      - alert: EmailsDelayed
+        expr: max(notification_flow{state="delayed"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Emails are delayed between the shop and the provider"}
       - alert: ProviderNotCalled
         expr: max(notification_paused) == 1 or max(notification_giving_up) == 1
         for: 2m
@@ -41,14 +46,28 @@ groups:
         annotations: {summary: "Dead letters cannot be copied to Kafka"}
       - alert: DeadLettersOpen
         # If there are too many to classify in time, all of them count.
-        expr: max(notification_dead_letters_needing_attention) > 0 or (max(notification_dead_letters_open) > 0 unless max(notification_dead_letters_needing_attention) >= 0)
+        expr: max(notification_dead_letters_needing_operator) > 0 or (max(notification_dead_letters_open) > 0 unless max(notification_dead_letters_needing_operator) >= 0)
         for: 15m
         labels: {severity: warning}
         annotations: {summary: "Dead letters are waiting for an operator"}
       - alert: DeadLettersOld
-        expr: max(notification_dead_letters_oldest_seconds) > 7 * 86400
+        expr: (max(notification_dead_letters_needing_operator_oldest_seconds >= 0) or max(notification_dead_letters_oldest_seconds)) > 7 * 86400
         labels: {severity: critical}
         annotations: {summary: "A dead letter has been open for a week"}
+      - alert: ManyWrongAddresses
+        # At least ten, and over a tenth of the emails that were sent or rejected.
+        expr: >-
+          max(notification_wrong_addresses_last_hour) + (max(orders_wrong_recipients_last_hour >= 0) or vector(0)) >= 10
+          > 0.1 * (sum(increase(notification_sent_total[1h])) + sum(increase(notification_dead_lettered_total{cause="REJECTED"}[1h]))
+          + (max(orders_wrong_recipients_last_hour >= 0) or vector(0)))
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Unusually many addresses were wrong in the last hour"}
+      - alert: BackupOverdue
+        expr: min(notification_backup_age_seconds) > 26 * 3600
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "No backup has completed for over 26 hours"}
       - alert: ReconciliationFailing
         expr: max(notification_reconciliation_failing) == 1
         for: 5m

@@ -82,7 +82,7 @@ tests:
     interval: 1m
     input_series:
       - {series: notification_dead_letters_open, values: 40x20}
-      - {series: notification_dead_letters_needing_attention, values: _x20}
+      - {series: notification_dead_letters_needing_operator, values: _x20}
     alert_rule_test:
       - eval_time: 16m
         alertname: DeadLettersOpen
@@ -94,7 +94,7 @@ tests:
     interval: 1m
     input_series:
       - {series: notification_dead_letters_open, values: 40x40}
-      - {series: notification_dead_letters_needing_attention, values: 0x19 1x20}
+      - {series: notification_dead_letters_needing_operator, values: 0x19 1x20}
     alert_rule_test:
       - {eval_time: 34m, alertname: DeadLettersOpen, exp_alerts: []}
       - eval_time: 35m
@@ -102,3 +102,31 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "Dead letters are waiting for an operator"}
+
+  - name: a wrong address has waited for over a week
+    interval: 1m
+    input_series:
+      - {series: notification_dead_letters_open, values: 1x20}
+      - {series: notification_dead_letters_needing_attention, values: 1x20}
+      - {series: notification_dead_letters_oldest_seconds, values: 700000x20}
+      - {series: notification_dead_letters_needing_operator, values: 0x20}
+      - {series: notification_dead_letters_needing_operator_oldest_seconds, values: 0x20}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: DeadLettersOpen, exp_alerts: []}
+      - {eval_time: 20m, alertname: DeadLettersOld, exp_alerts: []}
+
+  - name: of 120 sent emails an hour, 11 bounce, and then order-service also rejects 4
+    interval: 1m
+    input_series:
+      - {series: notification_sent_total, values: 0+2x80}
+      - {series: 'notification_dead_lettered_total{cause="REJECTED"}', values: 0x80}
+      - {series: notification_wrong_addresses_last_hour, values: 9x60 11x20}
+      - {series: orders_wrong_recipients_last_hour, values: _x70 4x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ManyWrongAddresses, exp_alerts: []}
+      - {eval_time: 68m, alertname: ManyWrongAddresses, exp_alerts: []}
+      - eval_time: 75m
+        alertname: ManyWrongAddresses
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Unusually many addresses were wrong in the last hour"}

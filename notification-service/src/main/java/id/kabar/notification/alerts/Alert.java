@@ -12,6 +12,31 @@ enum Alert {
       "Emails need an operator",
       "Open the dead letters, and replay or discard each one.",
       "No email needs an operator"),
+  MANY_WRONG_ADDRESSES(
+      1,
+      "Unusually many addresses are wrong",
+      "Look at Needs attention for a common cause, such as an import or a form that bots fill in.",
+      "Wrong addresses are rare again"),
+  BACKUP_OVERDUE(
+      1,
+      "No backup has completed for over 26 hours",
+      "Run `kabar backup` in the server folder to see why it fails, and check its cron job.",
+      "No backup is overdue"),
+  EMAILS_LATE(
+      5,
+      "Emails wait too long to be sent",
+      "Run `kabar notifications status` and `kabar doctor`, and check the provider's status.",
+      "Emails are sent in time again"),
+  EVENTS_UNREAD(
+      5,
+      "Events are not read from Kafka, so emails are delayed",
+      "Check that Kafka is running. `kabar doctor` and notification-service's log show the cause.",
+      "Events are read from Kafka again"),
+  ORDER_SERVICE_UNAVAILABLE(
+      5,
+      "Requests to order-service fail, so emails are delayed",
+      "Check that order-service and its database are running. `kabar doctor` shows the cause.",
+      "Requests to order-service succeed again"),
   EMAILS_EXPIRED(
       1,
       "Emails expired, so their recipients may have got none",

@@ -1,6 +1,7 @@
 package id.kabar.notification.alerts;
 
 import id.kabar.notification.alerts.Incidents.Message;
+import id.kabar.notification.orderservice.RejectedReports;
 import id.kabar.notification.store.DatabaseErrors;
 import java.util.Optional;
 import java.util.Set;
@@ -22,25 +23,58 @@ class Alerts {
 
   private static final Logger log = LoggerFactory.getLogger(Alerts.class);
 
-  private final Conditions conditions;
+  private final SendingConditions sending;
+  private final ArrivalConditions arrival;
+  private final FailureConditions failures;
+  private final BackupAge backup;
   private final Incidents incidents;
   private final ChatWebhook webhook;
   private final Set<String> failingTasks = ConcurrentHashMap.newKeySet();
 
-  Alerts(Conditions conditions, Incidents incidents, ChatWebhook webhook) {
-    this.conditions = conditions;
+  Alerts(
+      SendingConditions sending,
+      ArrivalConditions arrival,
+      FailureConditions failures,
+      BackupAge backup,
+      Incidents incidents,
+      ChatWebhook webhook) {
+    this.sending = sending;
+    this.arrival = arrival;
+    this.failures = failures;
+    this.backup = backup;
     this.incidents = incidents;
     this.webhook = webhook;
   }
 
   @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
   void observeEmails() {
-    run("check the alerts about emails", () -> conditions.ofEmails().forEach(incidents::record));
+    run("check the alerts about sending", () -> sending.observe().forEach(incidents::record));
+    run("check the alerts about emails", () -> failures.ofEmails().forEach(incidents::record));
+    run("check the last backup", () -> incidents.record(backup.observe()));
   }
 
   @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
   void observeOrders() {
-    run("check the alerts about orders", () -> conditions.ofOrders().forEach(incidents::record));
+    run("check the alerts about orders", () -> arrival.observe().forEach(incidents::record));
+    run("check the alerts about rejections", this::observeRejections);
+  }
+
+  private void observeRejections() {
+    Optional<RejectedReports> rejected = failures.rejectedReports();
+    rejected.flatMap(failures::ofReports).ifPresent(incidents::record);
+    failures
+        .wrongAddresses(
+            rejected
+                .map(RejectedReports::wrongRecipients)
+                .orElse(RejectedReports.WrongRecipients.NONE))
+        .ifPresent(
+            wrong -> {
+              Observation rate = failures.ofRate(wrong);
+              if (rate.holds() || rejected.isPresent()) { // a partial count ends no incident
+                incidents.record(rate);
+              }
+              incidents.mention(wrong);
+            });
   }
 
   /** One message per run, because Slack accepts about one per second. */

@@ -48,6 +48,11 @@ record Incident(
         && !observedAt.isBefore(differsSince.plus(open ? END_DELAY : beginDelay));
   }
 
+  /** Whether the channel shows the problem, and the latest observation confirms it. */
+  boolean continues() {
+    return open && differsSince == null && !unposted;
+  }
+
   /** Begins or ends the incident. */
   Incident change() {
     return new Incident(!open, null, observedAt, true);

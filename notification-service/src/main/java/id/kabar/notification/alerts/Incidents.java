@@ -19,6 +19,9 @@ class Incidents {
   /** Longer than a post can take. */
   private static final Duration CLAIM_LIFETIME = Duration.ofMinutes(1);
 
+  /** The row of the daily count, which is never an open incident. */
+  private static final String WRONG_ADDRESSES = "WRONG_ADDRESSES";
+
   private static final String LOCK = SqlFile.read(Incidents.class, "lock-incident.sql");
   private static final String SAVE = SqlFile.read(Incidents.class, "save-incident.sql");
   private static final String CLAIM = SqlFile.read(Incidents.class, "claim-message.sql");
@@ -35,7 +38,13 @@ class Incidents {
       @Nullable Instant differsSince,
       Instant observedAt,
       boolean unposted,
-      Instant now) {}
+      Instant announcedAt,
+      Instant now) {
+
+    boolean wasAnnouncedWithinADay() {
+      return announcedAt.isAfter(now.minus(Duration.ofDays(1)));
+    }
+  }
 
   private final JdbcClient jdbc;
   private final TransactionTemplate transaction;
@@ -52,26 +61,47 @@ class Incidents {
     Alert alert = observation.alert();
     transaction.executeWithoutResult(
         _ -> {
-          Row row = jdbc.sql(LOCK).param("alert", alert.name()).query(Row.class).single();
+          Row row = lock(alert.name());
           Incident incident =
               new Incident(row.open(), row.differsSince(), row.observedAt(), row.unposted())
                   .observe(observation.holds(), row.now());
           if (incident.isDueToChange(alert.delay())) {
             Instant since = requireNonNull(incident.differsSince());
-            save(alert, incident.change(), messages.about(observation, since));
+            save(alert.name(), incident.change(), messages.about(observation, since));
+          } else if (incident.continues() && !row.wasAnnouncedWithinADay()) {
+            save(alert.name(), incident, messages.reminder(observation));
           } else {
-            save(alert, incident, null);
+            save(alert.name(), incident, null);
           }
         });
   }
 
-  private void save(Alert alert, Incident incident, @Nullable String newMessage) {
+  /** Stores a message with their count at most once a day, if one has failed since the last. */
+  void mention(WrongAddresses wrong) {
+    if (wrong.open() == 0) {
+      return;
+    }
+    transaction.executeWithoutResult(
+        _ -> {
+          Row row = lock(WRONG_ADDRESSES);
+          if (!row.wasAnnouncedWithinADay() && wrong.latestAt().isAfter(row.announcedAt())) {
+            save(
+                WRONG_ADDRESSES, new Incident(false, null, row.now(), true), messages.about(wrong));
+          }
+        });
+  }
+
+  private Row lock(String alert) {
+    return jdbc.sql(LOCK).param("alert", alert).query(Row.class).single();
+  }
+
+  private void save(String alert, Incident incident, @Nullable String newMessage) {
     jdbc.sql(SAVE)
-        .param("alert", alert.name())
+        .param("alert", alert)
         .param("open", incident.open())
         .param("differsSince", Objects.toString(incident.differsSince(), null))
         .param("observedAt", incident.observedAt().toString())
-        .param("unposted", incident.unposted())
+        .param("unposted", incident.unposted() || newMessage != null)
         .param("message", newMessage)
         .update();
   }

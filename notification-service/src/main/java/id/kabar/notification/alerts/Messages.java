@@ -36,17 +36,37 @@ class Messages {
   /** Has the time of the change, because a retry may post the message much later. */
   String about(Observation observation, Instant since) {
     Alert alert = observation.alert();
-    String time = " (since " + TIME.format(since) + ").";
+    String time = since(since);
     return observation.holds()
-        ? message(
-            "Problem: " + alert.problem() + time,
-            observation.detail() + "\n" + alert.advice(),
-            alert.page())
+        ? problem("Problem: " + alert.problem() + time, observation)
         : message("Resolved: " + alert.resolution() + time, "No action is needed.", alert.page());
+  }
+
+  String about(WrongAddresses wrong) {
+    return message(
+        "Notice: Some emails had a wrong address or a full mailbox.",
+        "Emails that wait for support: "
+            + wrong.open()
+            + ".\nCorrect each address, or mark the email as handled.",
+        "#/?attention=1");
+  }
+
+  String reminder(Observation observation) {
+    return problem("Still open: " + observation.alert().problem() + ".", observation);
+  }
+
+  /** Ends a sentence. */
+  static String since(Instant time) {
+    return " (since " + TIME.format(time) + ").";
   }
 
   String test() {
     return message("Test: Alerts reach this channel.", "No action is needed.", "");
+  }
+
+  private String problem(String headline, Observation observation) {
+    Alert alert = observation.alert();
+    return message(headline, observation.detail() + "\n" + alert.advice(), alert.page());
   }
 
   private String message(String headline, String body, String page) {

@@ -1,8 +1,38 @@
 package id.kabar.notification.alerts;
 
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Whether the condition of an alert holds. A condition that cannot be determined has none.
  *
  * @param detail sentences for the message, made only of constants and counts
+ * @param delay null unless the condition delays emails
  */
-record Observation(Alert alert, boolean holds, String detail) {}
+record Observation(Alert alert, boolean holds, String detail, @Nullable Delay delay) {
+
+  /**
+   * How a condition delays emails.
+   *
+   * @param since null if nothing records when it began
+   * @param cause for operators only, because it may quote a provider or a database
+   */
+  record Delay(@Nullable Instant since, String cause) {}
+
+  Observation(Alert alert, boolean holds, String detail) {
+    this(alert, holds, detail, null);
+  }
+
+  static Observation counted(Alert alert, String label, long count) {
+    return new Observation(alert, count > 0, label + ": " + count + ".");
+  }
+
+  /** Notes that emails are delayed if the condition holds. */
+  Observation delaying(@Nullable Instant since, String cause) {
+    return holds ? new Observation(alert, true, detail, new Delay(since, cause)) : this;
+  }
+
+  Observation delaying(@Nullable Instant since) {
+    return delaying(since, detail);
+  }
+}

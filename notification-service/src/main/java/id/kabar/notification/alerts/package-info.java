@@ -1,6 +1,6 @@
 /**
- * Posts to a Slack-compatible webhook when an incident begins and when it ends. The conditions are
- * defined by the features that they concern.
+ * Observes the conditions of alerts. From them it derives whether emails are flowing, and posts
+ * incidents to a Slack-compatible webhook.
  */
 @NullMarked
 package id.kabar.notification.alerts;

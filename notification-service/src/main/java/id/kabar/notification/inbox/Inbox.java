@@ -11,6 +11,7 @@ import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.Overdue;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.stereotype.Component;
 
 /**
@@ -31,6 +33,7 @@ import org.springframework.stereotype.Component;
 public class Inbox {
 
   private static final String ENQUEUE = SqlFile.read(Inbox.class, "enqueue.sql");
+  private static final String OVERDUE = SqlFile.read(Inbox.class, "overdue-emails.sql");
   private static final String BACKLOG = SqlFile.read(Inbox.class, "backlog.sql");
   private static final String RESET_DUE_TIMES = SqlFile.read(Inbox.class, "reset-due-times.sql");
 
@@ -118,6 +121,16 @@ public class Inbox {
                     row.getLong("emails"),
                     Duration.ofMillis(row.getLong("oldest")),
                     Duration.ofMillis(row.getLong("overdue"))))
+        .getFirst();
+  }
+
+  /** The emails that have waited for longer than this, for a cause that others share. */
+  public Overdue overdueFor(Duration time, boolean primarySuspended) {
+    return statements
+        .query(
+            OVERDUE,
+            Map.of("time", time.toString(), "suspended", primarySuspended),
+            new DataClassRowMapper<>(Overdue.class))
         .getFirst();
   }
 

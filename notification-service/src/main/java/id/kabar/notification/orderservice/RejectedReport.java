@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param kind payment, refund, shipment, or confirmation for an order that is paid later; from the
  *     shop's outbox also order, correction or unknown
  * @param detail why its latest attempt was rejected
+ * @param wrongRecipient whether it is an email whose recipient is its only error; null from version
+ *     0.6.0
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RejectedReport(
@@ -28,7 +30,8 @@ public record RejectedReport(
     Instant lastAt,
     int status,
     String detail,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Fault> errors) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Fault> errors,
+    @Nullable Boolean wrongRecipient) {
 
   /** A field that is missing, invalid or in conflict. */
   @JsonIgnoreProperties(ignoreUnknown = true)

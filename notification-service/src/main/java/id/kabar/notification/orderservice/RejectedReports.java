@@ -1,7 +1,11 @@
 package id.kabar.notification.orderservice;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Open rejected reports.
@@ -10,4 +14,18 @@ import java.util.List;
  * @param reports the newest 100 that match the request
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record RejectedReports(int open, List<RejectedReport> reports) {}
+public record RejectedReports(
+    int open, List<RejectedReport> reports, WrongRecipients wrongRecipients) {
+
+  /** Version 0.6.0 does not count them apart. */
+  public RejectedReports {
+    wrongRecipients = requireNonNullElse(wrongRecipients, WrongRecipients.NONE);
+  }
+
+  /** The open reports of emails whose recipient is their only error, and their failed rows. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record WrongRecipients(int open, int rows, int lastHour, @Nullable Instant latestAt) {
+
+    public static final WrongRecipients NONE = new WrongRecipients(0, 0, 0, null);
+  }
+}

@@ -2,9 +2,10 @@ package id.kabar.notification.reconciliation;
 
 import id.kabar.notification.reconciliation.ReconciliationReports.Status;
 import id.kabar.notification.settings.ReconciliationSettings;
+import id.kabar.notification.store.Overdue;
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;
-import java.util.OptionalLong;
+import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -12,8 +13,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class OverdueEvents {
 
-  private static final String UNPUBLISHED =
-      SqlFile.read(OverdueEvents.class, "count-unpublished.sql");
+  private static final String OVERDUE = SqlFile.read(OverdueEvents.class, "overdue-events.sql");
 
   private final JdbcClient jdbc;
   private final ExpectedEvents expected;
@@ -31,6 +31,11 @@ public class OverdueEvents {
     this.settings = settings;
   }
 
+  /** False if reconciliation is off, so that no event is known before it arrives. */
+  public boolean areTracked() {
+    return settings.enabled();
+  }
+
   /** Whether the latest comparison failed or is too old. All instances agree on it. */
   public boolean reconciliationFails() {
     Status status = reports.status();
@@ -46,12 +51,24 @@ public class OverdueEvents {
    * The events that have been in the outbox for longer than this. Empty while the feed is not read,
    * because published events then still appear unpublished.
    */
-  public OptionalLong unpublishedFor(Duration time) {
+  public Optional<Overdue> unpublishedFor(Duration time) {
+    return overdue(EventStatus.UNPUBLISHED, time);
+  }
+
+  /** The same for the events that have been in Kafka for longer than this. */
+  public Optional<Overdue> unreadFor(Duration time) {
+    return overdue(EventStatus.UNREAD, time);
+  }
+
+  private Optional<Overdue> overdue(EventStatus status, Duration time) {
     if (!settings.enabled() || !isFeedRead()) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
-    return OptionalLong.of(
-        jdbc.sql(UNPUBLISHED).param("time", time.toString()).query(Long.class).single());
+    return jdbc.sql(OVERDUE)
+        .param("status", status.name())
+        .param("time", time.toString())
+        .query(Overdue.class)
+        .optional();
   }
 
   private boolean isFeedRead() {

@@ -53,6 +53,11 @@ public enum Situation {
     };
   }
 
+  /** Whether only the recipient's address or mailbox is at fault, which needs no operator. */
+  public boolean isWrongAddress() {
+    return this == ADDRESS_UNKNOWN || this == BOUNCED || this == SUPPRESSED || this == MAILBOX_FULL;
+  }
+
   static Situation of(EmailFacts email) {
     return switch (email.nextActor()) {
       case KABAR -> WAITING;

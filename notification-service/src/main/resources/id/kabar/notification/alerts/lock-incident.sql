@@ -1,4 +1,4 @@
-insert into incident (alert)
-values (:alert)
+insert into incident (alert, announced_at)
+values (:alert, 'epoch')
 on conflict (alert) do update set alert = excluded.alert -- locks and returns an existing row
-returning open, differs_since, observed_at, message is not null as unposted, now() as now
+returning open, differs_since, observed_at, message is not null as unposted, announced_at, now() as now

@@ -21,6 +21,10 @@ class AlertTest {
     Map<String, Object> rule =
         switch (alert) {
           case DEAD_LETTERS_OPEN -> rule("notification", "DeadLettersOpen");
+          case MANY_WRONG_ADDRESSES -> rule("notification", "ManyWrongAddresses");
+          case BACKUP_OVERDUE -> rule("notification", "BackupOverdue");
+          case EMAILS_LATE, EVENTS_UNREAD, ORDER_SERVICE_UNAVAILABLE ->
+              rule("notification", "EmailsDelayed");
           case SENDING_SUSPENDED -> rule("notification", "ProviderNotCalled");
           case EMAILS_EXPIRED -> rule("notification", "EmailsExpired");
           case LEDGER_NOT_VERIFIED -> rule("notification", "LedgerNotVerified");
@@ -39,7 +43,14 @@ class AlertTest {
   void anEventIsLateAtTheAgeOfThePrometheusRule() throws IOException {
     assertThat(rule("outbox", "OutboxNotPublishing").get("expr"))
         .asString()
-        .contains("age_seconds) > " + Conditions.OUTBOX_LATE_AFTER.toSeconds() + " ");
+        .contains("age_seconds) > " + Flow.LATE_AFTER.toSeconds() + " ");
+  }
+
+  @Test
+  void aBackupIsOverdueAtTheAgeOfThePrometheusRule() throws IOException {
+    assertThat(rule("notification", "BackupOverdue").get("expr"))
+        .asString()
+        .endsWith("> " + BackupAge.OVERDUE_AFTER.toHours() + " * 3600");
   }
 
   private static Map<String, Object> rule(String file, String name) throws IOException {

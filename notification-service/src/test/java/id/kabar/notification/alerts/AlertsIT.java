@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.SeveralInstances;
 import id.kabar.notification.reconciliation.OverdueEvents;
+import id.kabar.notification.store.Overdue;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
 import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,16 +47,17 @@ class AlertsIT extends SeveralInstances {
     var tasks =
         instances.stream()
             .flatMap(each -> each.getBean(ScheduledTaskHolder.class).getScheduledTasks().stream())
-            .filter(task -> task.toString().startsWith(Alerts.class.getName()))
+            .filter(task -> task.toString().matches(".*\\.(Alerts|FailureMetrics)\\..*"))
             .toList();
-    assertThat(tasks).hasSize(6);
+    assertThat(tasks).hasSize(8);
     tasks.forEach(task -> task.cancel(false));
   }
 
   @BeforeEach
   void noIncident() {
     operator.post("/provider/resume", Map.of("reason", "test"));
-    jdbc.sql("delete from incident").update();
+    jdbc.sql("delete from incident; delete from last_backup; delete from dead_letter").update();
+    sampleFailures();
     channel.respondsWith(200);
     channel.messages.clear();
     channel.requests.set(0);
@@ -78,6 +80,80 @@ class AlertsIT extends SeveralInstances {
     operator.post("/provider/resume", Map.of("reason", "test"));
     runForMinutes(7);
     assertThat(channel.messages).hasSize(2).last().asString().contains("Resolved: Sending");
+  }
+
+  @Test
+  void repeatsAnOpenIncidentOnceADayWithItsCount() throws Exception {
+    operator.post("/provider/pause", Map.of("reason", "test"));
+    runForMinutes(2);
+    passes(Duration.ofHours(23));
+    runTasks();
+    assertThat(channel.messages).hasSize(1);
+
+    passes(Duration.ofHours(1));
+    runForMinutes(1);
+
+    assertThat(channel.messages)
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("Still open: Sending is suspended.", "Waiting emails: 0.");
+  }
+
+  @Test
+  void countsNewWrongAddressesOnceADayAndStillReportsAnotherFailure() throws Exception {
+    givenADeadLetter("BOUNCED");
+    observeOrders();
+    givenADeadLetter("BOUNCED");
+    observeOrders();
+    assertThat(channel.messages).singleElement().asString().contains("wait for support: 1.");
+
+    for (int day = 0; day < 2; day++) {
+      passes(Duration.ofDays(1));
+      jdbc.sql("update dead_letter set last_failed_at = last_failed_at - interval '1 day'")
+          .update();
+      observeOrders();
+      assertThat(channel.messages).hasSize(2).last().asString().contains("wait for support: 2.");
+    }
+
+    givenADeadLetter("OUTCOME_UNKNOWN");
+    runForMinutes(15);
+    assertThat(channel.messages).hasSize(3).last().asString().contains("need an operator: 1.");
+  }
+
+  private void givenADeadLetter(String cause) {
+    jdbc.sql(
+            "select open_dead_letter(gen_random_uuid(), gen_random_uuid(), ?, '', 1, now(), now(), false)")
+        .param(cause)
+        .query()
+        .singleRow();
+    sampleFailures();
+  }
+
+  private void sampleFailures() {
+    instances.forEach(each -> each.getBean(FailureMetrics.class).sample());
+  }
+
+  private void observeOrders() throws Exception {
+    sampleFailures();
+    instances.forEach(each -> each.getBean(Alerts.class).observeOrders());
+    runTasks();
+  }
+
+  @Test
+  void reportsABackupThatIsOver26HoursOldUntilItsRecordIsDeleted() throws Exception {
+    jdbc.sql("insert into last_backup (completed_at) values (now() - interval '25 hours')")
+        .update();
+    runForMinutes(1);
+    assertThat(channel.messages).isEmpty();
+
+    jdbc.sql("update last_backup set completed_at = now() - interval '27 hours'").update();
+    runForMinutes(1);
+    assertThat(channel.messages).singleElement().asString().contains("last backup: 27.");
+
+    jdbc.sql("delete from last_backup").update();
+    runForMinutes(5);
+    assertThat(channel.messages).hasSize(2).last().asString().contains("Resolved: No backup");
   }
 
   @Test
@@ -179,8 +255,8 @@ class AlertsIT extends SeveralInstances {
                   instance.getBean(JdbcClient.class), problem, afterFeed, sinceSuccess);
 
               assertThat(events.reconciliationFails()).isEqualTo(fails);
-              assertThat(events.unpublishedFor(Duration.ofHours(1)))
-                  .isEqualTo(late == null ? OptionalLong.empty() : OptionalLong.of(late));
+              assertThat(events.unpublishedFor(Duration.ofHours(1)).map(Overdue::count))
+                  .isEqualTo(Optional.ofNullable(late));
             });
   }
 
@@ -225,7 +301,8 @@ class AlertsIT extends SeveralInstances {
     jdbc.sql(
             """
             update incident
-            set differs_since = differs_since - t, observed_at = observed_at - t, post_after = post_after - t
+            set differs_since = differs_since - t, observed_at = observed_at - t, post_after = post_after - t,
+                announced_at = announced_at - t
             from cast(? as interval) as t
             """)
         .param(time.toString())

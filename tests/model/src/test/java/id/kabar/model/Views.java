@@ -19,6 +19,9 @@ final class Views {
   private static final List<String> SHARED =
       List.of("state", "situation", "label", "needsAttention", "nextActor");
 
+  private static final List<String> ROUTINE =
+      List.of("ADDRESS_UNKNOWN", "BOUNCED", "SUPPRESSED", "MAILBOX_FULL");
+
   private final World world;
 
   Views(World world) {
@@ -63,7 +66,24 @@ final class Views {
         "the count",
         world.notificationService.get("/emails/attention").required("emails").asInt(),
         forAPerson.size());
-    requireSame("the chat alert", alertHolds(), !forAPerson.isEmpty());
+    requireSame("the chat alert", alertHolds(), emails.stream().anyMatch(this::needsOperator));
+  }
+
+  private boolean needsOperator(JsonNode email) {
+    return email.required("needsAttention").asBoolean()
+        && (email.required("copy").asBoolean()
+            || wasReplayedInDoubt(email)
+            || !ROUTINE.contains(email.required("situation").asString()));
+  }
+
+  private boolean wasReplayedInDoubt(JsonNode email) {
+    return world
+        .notifications
+        .jdbc()
+        .sql("select count(overridden_unknown_since) > 0 from processed_event where event_id = ?")
+        .param(idOf(email))
+        .query(Boolean.class)
+        .single();
   }
 
   private void checkFilter(String filter, List<UUID> expected) {
@@ -110,7 +130,7 @@ final class Views {
   private boolean alertHolds() {
     world.notificationService.runScheduled(type -> type.getSimpleName().endsWith("Metrics"));
     List<?> observations =
-        invokeMethod(world.notificationService.beans().getBean("conditions"), "ofEmails");
+        invokeMethod(world.notificationService.beans().getBean("failureConditions"), "ofEmails");
     return JsonMapper.shared()
         .valueToTree(observations)
         .valueStream()

@@ -67,7 +67,7 @@ public record SendingStatus(
   }
 
   /** Why sending is suspended, for logs and health. */
-  String describe() {
+  public String describe() {
     return switch (reason) {
       case null -> "sending is active";
       case MANUAL -> "paused by " + manualBy + ": " + manualReason;

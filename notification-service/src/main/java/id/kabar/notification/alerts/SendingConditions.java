@@ -1,0 +1,56 @@
+package id.kabar.notification.alerts;
+
+import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.ledger.LedgerCheckpoints;
+import id.kabar.notification.ledger.LedgerState;
+import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendingState;
+import id.kabar.notification.sending.state.SendingStatus;
+import id.kabar.notification.sending.state.SuspensionReason;
+import id.kabar.notification.store.Overdue;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Observes what delays the emails that this service has received. It never calls the provider. */
+@Component
+record SendingConditions(
+    SendingState sending, Routes routes, Inbox inbox, LedgerCheckpoints ledger) {
+
+  List<Observation> observe() {
+    String waiting = "Waiting emails: " + inbox.backlog().emails() + ".";
+    Observation suspended = suspension(sending.refresh(), waiting);
+    Observation unverified =
+        new Observation(
+                Alert.LEDGER_NOT_VERIFIED, ledger.state() == LedgerState.UNVERIFIED, waiting)
+            .delaying(null);
+    if (suspended.delay() != null || unverified.holds()) {
+      return List.of(suspended, unverified); // late emails would be a second incident for one cause
+    }
+    Overdue late = inbox.overdueFor(Flow.LATE_AFTER, suspended.holds());
+    return List.of(
+        suspended,
+        unverified,
+        Observation.counted(Alert.EMAILS_LATE, "Late emails", late.count()).delaying(late.since()));
+  }
+
+  /** With a fallback provider or a mere rate limit, only late emails are a delay. */
+  private Observation suspension(SendingStatus status, String waiting) {
+    boolean fallback = routes.activeFallback().isPresent();
+    String detail =
+        cause(status) + (fallback ? "Emails go through the fallback provider. " : "") + waiting;
+    var observed = new Observation(Alert.SENDING_SUSPENDED, status.reason() != null, detail);
+    boolean rateLimit = status.reason() == SuspensionReason.THROTTLED && !status.quota();
+    return fallback || rateLimit ? observed : observed.delaying(status.since(), status.describe());
+  }
+
+  /** Not the status's own description, which quotes the provider or the operator. */
+  private static String cause(SendingStatus status) {
+    return switch (status.reason()) {
+      case null -> "";
+      case OUTAGE -> "The provider is unavailable. ";
+      case REFUSED -> "The provider rejects the account. ";
+      case THROTTLED -> "The provider's quota or rate limit is reached. ";
+      case MANUAL -> "An operator or a restore paused it. ";
+    };
+  }
+}

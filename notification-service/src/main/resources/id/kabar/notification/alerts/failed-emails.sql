@@ -1,0 +1,25 @@
+-- The dead letters that need a person, and the closed ones of the last hour, grouped by the provider's reply.
+-- The reply is null where it cannot make the failure routine: for the shop's copy, and for an email that may have arrived.
+with failed as (
+    select event_id, cause, detail, last_failed_at, true as open
+    from dead_letter_status(
+        :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
+    where state = 'OPEN' and next_actor = 'PERSON'
+    union all
+    select event_id, cause, detail, last_failed_at, false
+    from dead_letter
+    where settled_at > now() - interval '1 hour' and last_failed_at > now() - interval '1 hour'
+)
+select cause,
+       case when (cause = 'REJECTED' or is_reported_failure(cause)) and not exists (
+                select from processed_event p
+                where p.event_id = f.event_id and num_nonnulls(p.copy_of, p.unknown_since, p.overridden_unknown_since) > 0
+                offset 0)
+            then detail
+       end as reply,
+       count(*) filter (where open) as open,
+       count(*) filter (where last_failed_at > now() - interval '1 hour') as last_hour,
+       coalesce(extract(epoch from now() - min(last_failed_at) filter (where open)), 0)::bigint as oldest_seconds,
+       coalesce(max(last_failed_at) filter (where open), 'epoch') as latest_at
+from failed f
+group by 1, 2
