@@ -1260,7 +1260,8 @@ CREATE TABLE public.incident (
     observed_at timestamp with time zone DEFAULT now() NOT NULL,
     message text,
     post_after timestamp with time zone DEFAULT now() NOT NULL,
-    failure text
+    failure text,
+    announced_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
 -- At most one row: when `kabar backup` last succeeded. Without it, no backup is expected.
@@ -1544,7 +1545,7 @@ ALTER TABLE ONLY public.corrected_order_state
     ADD CONSTRAINT corrected_order_state_pkey PRIMARY KEY (only_row);
 
 ALTER TABLE public.dead_letter_audit
-    ADD CONSTRAINT dead_letter_audit_action CHECK ((action = ANY (ARRAY['SHOW'::text, 'REPLAY'::text, 'REPLAY_FILTER'::text, 'REDRIVE'::text, 'CANCEL'::text, 'DISCARD'::text, 'DISCARD_FILTER'::text, 'ARRIVED'::text]))) NOT VALID;
+    ADD CONSTRAINT dead_letter_audit_action CHECK ((action = ANY (ARRAY['SHOW'::text, 'REPLAY'::text, 'REPLAY_FILTER'::text, 'REDRIVE'::text, 'CANCEL'::text, 'DISCARD'::text, 'DISCARD_FILTER'::text, 'ARRIVED'::text, 'DISMISS'::text]))) NOT VALID;
 
 ALTER TABLE ONLY public.dead_letter_audit
     ADD CONSTRAINT dead_letter_audit_pkey PRIMARY KEY (id);

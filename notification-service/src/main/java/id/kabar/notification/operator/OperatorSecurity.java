@@ -60,6 +60,7 @@ class OperatorSecurity {
           get("/email/kinds"),
           get("/email/preview"),
           get("/me"),
+          get("/flow"),
           get("/emails"),
           get("/emails/attention"),
           get("/search"),
@@ -69,6 +70,8 @@ class OperatorSecurity {
           PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/emails"),
           PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/emails/*/send-again"),
           PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/emails/*/arrived"),
+          PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/emails/*/handled"),
+          PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/rejected-reports/*/handled"),
           PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/orders/*/corrections"));
 
   @Bean

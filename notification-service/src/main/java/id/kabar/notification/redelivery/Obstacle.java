@@ -33,5 +33,7 @@ public enum Obstacle {
   HOURLY_LIMIT,
   /** There is no unknown outcome to close. */
   OUTCOME_KNOWN,
-  NO_ATTEMPT
+  NO_ATTEMPT,
+  /** Support may close only an email that the provider has rejected or bounced. */
+  NOT_REJECTED
 }

@@ -59,6 +59,24 @@ public record EmailFacts(
         .filter(DeadLetter::isUnresolved);
   }
 
+  /**
+   * Whether support may discard it: it was rejected or has bounced, and no attempt is in doubt. The
+   * shop's copy needs an operator, because its address is a setting.
+   */
+  public boolean canBeHandled() {
+    return situation().isRejection() && stored != null && !stored.replayedInDoubt() && !isCopy();
+  }
+
+  /** Why the provider rejected or bounced it, if a person has then discarded it. */
+  public Optional<Situation> discardedRejection() {
+    return Optional.ofNullable(stored)
+        .filter(_ -> situation() == Situation.DISCARDED && !mayHaveArrived())
+        .flatMap(email -> records.deadLetterOf(email.eventId()))
+        .filter(closed -> closed.state() == DeadLetter.State.DISCARDED)
+        .map(closed -> Situation.ofFailure(closed.cause(), closed.detail()))
+        .filter(Situation::isRejection);
+  }
+
   public boolean isCopy() {
     return stored != null && stored.copyOf() != null;
   }

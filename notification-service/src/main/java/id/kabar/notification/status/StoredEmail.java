@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param redirected for a resend: whether its recipient is not its event's; null if not recorded
  * @param superseded whether a later resend has taken its place
  * @param outcomeUnknown whether the provider may have accepted an attempt
+ * @param replayedInDoubt whether a person has sent it again after an unknown outcome
  * @param confirmedBy who confirmed that it arrived
  */
 public record StoredEmail(
@@ -50,6 +51,7 @@ public record StoredEmail(
     @Nullable Boolean redirected,
     boolean superseded,
     boolean outcomeUnknown,
+    boolean replayedInDoubt,
     @Nullable String confirmedBy) {
 
   public StoredEmail {

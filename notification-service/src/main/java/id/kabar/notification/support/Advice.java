@@ -69,7 +69,13 @@ record Advice(String summary, List<EmailAction> actions) {
       case DISCARDED ->
           email.mayHaveArrived()
               ? "It may have arrived, and an operator decided not to send it again."
-              : "It was not delivered, and an operator decided that it need not be.";
+              : email
+                  .discardedRejection()
+                  .map(
+                      why ->
+                          rejection(why, email)
+                              + "; the email was marked as handled, so nothing is left to do.")
+                  .orElse("It was not delivered, and an operator decided that it need not be.");
       case EXPIRED -> "It expired before it could be sent; the shop must request a new email.";
       case EXPIRED_IN_DOUBT -> "It may have arrived, and is not sent again because it has expired.";
       case ERASED -> "It was not sent, because the customer's data was erased.";
@@ -177,7 +183,19 @@ record Advice(String summary, List<EmailAction> actions) {
     };
   }
 
+  /** Without the event, it is unknown whether a better action than "Handled" exists. */
   private static List<EmailAction> actions(Situation situation, EmailFacts email) {
+    List<EmailAction> actions = new ArrayList<>(possible(situation, email));
+    if (email.canBeHandled() && email.event() != null) {
+      boolean onlyShopCanCorrect =
+          suitable(situation, email).getFirst() == EmailAction.CORRECT_ADDRESS
+              && !actions.contains(EmailAction.CORRECT_ADDRESS);
+      actions.add(onlyShopCanCorrect ? 0 : actions.size(), EmailAction.MARK_HANDLED);
+    }
+    return List.copyOf(actions);
+  }
+
+  private static List<EmailAction> possible(Situation situation, EmailFacts email) {
     List<EmailAction> actions = new ArrayList<>(suitable(situation, email));
     Obstacle obstacle = RedeliveryPolicy.obstacleToSendingAgain(email);
     if (obstacle == Obstacle.RECIPIENT_UNKNOWN) {
@@ -191,7 +209,7 @@ record Advice(String summary, List<EmailAction> actions) {
         actions.add(EmailAction.SEND_AGAIN); // the mailbox may exist by now
       }
     }
-    return List.copyOf(actions);
+    return actions;
   }
 
   private static List<EmailAction> suitable(Situation situation, EmailFacts email) {

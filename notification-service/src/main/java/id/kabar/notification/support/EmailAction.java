@@ -4,5 +4,6 @@ package id.kabar.notification.support;
 enum EmailAction {
   CORRECT_ADDRESS,
   SEND_AGAIN,
-  CONFIRM_ARRIVED
+  CONFIRM_ARRIVED,
+  MARK_HANDLED
 }

@@ -13,6 +13,7 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RequestedEmail;
+import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.EmailStatuses;
 import id.kabar.notification.status.HistoryQueries;
 import id.kabar.notification.status.OrderRecords;
@@ -206,6 +207,9 @@ class Histories {
     }
     if (email.situation() == Situation.ARRIVED) {
       return subject + "was confirmed as arrived.";
+    }
+    if (email.situation() == Situation.DISCARDED && email.state() == EmailState.BOUNCED) {
+      return subject + "bounced, and was discarded.";
     }
     if (email.situation() == Situation.MAILBOX_FULL) {
       return subject + "was not delivered because the mailbox is full.";

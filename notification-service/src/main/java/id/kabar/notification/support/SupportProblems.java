@@ -105,6 +105,11 @@ class SupportProblems {
               "As many emails were sent again in the last hour as notification.resend.per-hour allows.");
       case OUTCOME_KNOWN ->
           conflict("outcome-not-unknown", "There is no unknown outcome to close." + summary);
+      case NOT_REJECTED ->
+          conflict(
+              "cannot-be-handled",
+              "Only an email that was rejected or has bounced can be marked as handled, unless it may have arrived earlier or is the shop's copy."
+                  + summary);
       case NO_ATTEMPT ->
           conflict(
               "outcome-not-unknown",

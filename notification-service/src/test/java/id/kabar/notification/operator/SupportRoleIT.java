@@ -14,6 +14,7 @@ class SupportRoleIT extends RunningService {
   @ParameterizedTest
   @CsvSource({
     "GET, /me, 200",
+    "GET, /flow, 200",
     "GET, /orders/ID?full=true, 200",
     "GET, /orders?orderNumber=INV/ID, 200",
     "GET, /dead-letters, 403",

@@ -49,13 +49,17 @@ class AdviceTest {
           DEAD_LETTER | UNEXPECTED           | reworded          | template     | FAILED          | template has an err | [SEND_AGAIN]
           DEAD_LETTER | UNEXPECTED           | user unknown      | none         | FAILED          | an operator         | [SEND_AGAIN]
           DEAD_LETTER | POISON               | expired           | expired      | FAILED          | data has expired    | []
-          DEAD_LETTER | REJECTED             | rejected as spam  | none         | BLOCKED         | spam                | [SEND_AGAIN, CORRECT_ADDRESS]
-          DEAD_LETTER | REJECTED             | HTTP 422          | none         | UNDELIVERED     | rejected it         | [SEND_AGAIN, CORRECT_ADDRESS]
+          DEAD_LETTER | REJECTED             | rejected as spam  | none         | BLOCKED         | spam                | [SEND_AGAIN, CORRECT_ADDRESS, MARK_HANDLED]
+          DEAD_LETTER | REJECTED             | HTTP 422          | none         | UNDELIVERED     | rejected it         | [SEND_AGAIN, CORRECT_ADDRESS, MARK_HANDLED]
           DEAD_LETTER | REJECTED             | HTTP 422          | copy         | UNDELIVERED     | rejected it         | [SEND_AGAIN]
-          DEAD_LETTER | REJECTED             | 5.1.1             | erased       | ADDRESS_UNKNOWN | was erased          | []
+          DEAD_LETTER | REJECTED             | 5.1.1             | erased       | ADDRESS_UNKNOWN | was erased          | [MARK_HANDLED]
           BOUNCED     | BOUNCED              | 5.1.1             | copy         | ADDRESS_UNKNOWN | copy                | []
-          BOUNCED     | BOUNCED              | Permanent General | none         | BOUNCED         | may be wrong        | [CORRECT_ADDRESS, SEND_AGAIN]
-          BOUNCED     | BOUNCED              | Suppressed        | none         | SUPPRESSED      | suppression list    | [CORRECT_ADDRESS, SEND_AGAIN]
+          BOUNCED     | BOUNCED              | Permanent General | none         | BOUNCED         | may be wrong        | [CORRECT_ADDRESS, SEND_AGAIN, MARK_HANDLED]
+          BOUNCED     | BOUNCED              | Suppressed        | none         | SUPPRESSED      | suppression list    | [CORRECT_ADDRESS, SEND_AGAIN, MARK_HANDLED]
+          BOUNCED     | BOUNCED              | 5.1.1             | private      | ADDRESS_UNKNOWN | in the shop         | [MARK_HANDLED, SEND_AGAIN]
+          DEAD_LETTER | REJECTED             | 5.2.2             | private      | MAILBOX_FULL    | is full             | [SEND_AGAIN, MARK_HANDLED]
+          BOUNCED     | BOUNCED              | 5.1.1             | unavailable  | ADDRESS_UNKNOWN | does not exist      | []
+          DEAD_LETTER | REJECTED             | 5.1.1             | forced       | ADDRESS_UNKNOWN | does not exist      | [CORRECT_ADDRESS]
           BOUNCED     |                      |                   | none         | DISCARDED       | an operator decided | [SEND_AGAIN]
           DISCARDED   |                      |                   | unknown      | DISCARDED       | may have arrived    | []
           WAITING     |                      |                   | unknown      | WAITING         | may have arrived    | []
@@ -122,6 +126,7 @@ class AdviceTest {
             null,
             false,
             circumstance.equals("unknown"),
+            circumstance.equals("forced"),
             null);
     List<DeadLetter> deadLetters =
         cause == null
@@ -162,6 +167,12 @@ class AdviceTest {
                 "customerEmail",
                 circumstance.equals("erased") ? OrderService.ERASED : "ani@example.com")
             .put("dataExpired", circumstance.equals("expired"));
+    if (circumstance.equals("private")) {
+      data.put("emailId", ID.toString())
+          .put("kind", "message")
+          .put("messageBytes", 9)
+          .put("private", true);
+    }
     return new EmailFacts(
         new Progress(
             state,

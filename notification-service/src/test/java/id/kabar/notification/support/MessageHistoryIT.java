@@ -82,7 +82,7 @@ class MessageHistoryIT extends ServiceWithWebhooks {
       assertThat(get(view + "?full=true").toString()).contains("422").doesNotContain("z0ne");
     }
     assertThat(get("/orders/" + reset.id).at("/emails/0/actions").toString())
-        .isEqualTo("[\"SEND_AGAIN\"]");
+        .isEqualTo("[\"SEND_AGAIN\",\"MARK_HANDLED\"]");
     operator()
         .call(
             "POST",

@@ -60,9 +60,20 @@ class SupportActionsIT extends ServiceWithWebhooks {
     UUID delivered = sent(request(ADDRESS));
     UUID warehouse = bounce(sent(request(GivenRequestedEmail.WAREHOUSE)), NO_SUCH_USER);
     UUID unknown = unknown(request(ADDRESS));
-    assertAdvice(receipt, "ADDRESS_UNKNOWN", "This address does not exist.", "CORRECT_ADDRESS");
-    assertAdvice(rejected, "ADDRESS_UNKNOWN", "This address does not exist.", "CORRECT_ADDRESS");
-    assertAdvice(full, "MAILBOX_FULL", "The customer's mailbox is full.", "SEND_AGAIN");
+    assertAdvice(
+        receipt,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+    assertAdvice(
+        rejected,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+    assertAdvice(
+        full, "MAILBOX_FULL", "The customer's mailbox is full.", "SEND_AGAIN", "MARK_HANDLED");
     ORDERS.showsCorrection(order, RIGHT);
 
     assertThat(inParallel(3, () -> correct().status())).containsOnly(200);
@@ -101,14 +112,20 @@ class SupportActionsIT extends ServiceWithWebhooks {
         receipt,
         "ADDRESS_UNKNOWN",
         "It did not reach the old address, and has not been sent to the corrected one yet.",
-        "SEND_AGAIN");
+        "SEND_AGAIN",
+        "MARK_HANDLED");
 
     correct().expect(200);
     UUID second = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
     correct().expect(200);
 
     assertThat(resendsOfOrder()).isOne();
-    assertAdvice(second, "ADDRESS_UNKNOWN", "This address does not exist.", "CORRECT_ADDRESS");
+    assertAdvice(
+        second,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
     ORDERS.showsCorrection(order, "siti@third.example");
     correct().expect(200);
     assertThat(bodyOf(awaited(replacementOf(second)))).contains("siti@third.example");
@@ -150,7 +167,8 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertAdvice(receipt, "REPLACED", "Sent again to the same address.");
     assertThat(deadLetterOf(receipt)).startsWith("RESOLVED");
     bounce(second, FULL);
-    assertAdvice(second, "MAILBOX_FULL", "The customer's mailbox is full.", "SEND_AGAIN");
+    assertAdvice(
+        second, "MAILBOX_FULL", "The customer's mailbox is full.", "SEND_AGAIN", "MARK_HANDLED");
     assertThat(sendAgain(second, UUID.randomUUID(), "").expect(429).text())
         .contains("sent again less than a minute ago");
   }
@@ -232,7 +250,12 @@ class SupportActionsIT extends ServiceWithWebhooks {
     UUID second = bounce(awaited(replacementOf(first)), FULL);
 
     assertAdvice(first, "REPLACED", "Sent again to the corrected address.");
-    assertAdvice(second, "MAILBOX_FULL", "The recipient's mailbox is full.", "CORRECT_ADDRESS");
+    assertAdvice(
+        second,
+        "MAILBOX_FULL",
+        "The recipient's mailbox is full.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
     assertThat(sendAgain(second, UUID.randomUUID(), "").expect(409).text())
         .contains("recipient-unknown");
   }
@@ -246,7 +269,12 @@ class SupportActionsIT extends ServiceWithWebhooks {
     correct().expect(200);
 
     assertThat(resendsOfOrder()).isOne();
-    assertAdvice(redirected, "ADDRESS_UNKNOWN", "This address does not exist.", "CORRECT_ADDRESS");
+    assertAdvice(
+        redirected,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
     assertThat(advice(redirected).required("redirected").asBoolean()).isTrue();
   }
 
@@ -340,7 +368,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertThat(resendsOfOrder()).isZero();
     assertThat(advice(invoice.eventId).path("summary").asString())
         .contains("attachments have expired");
-    assertThat(advice(invoice.eventId).path("actions")).isEmpty();
+    assertThat(advice(invoice.eventId).path("actions")).hasToString("[\"MARK_HANDLED\"]");
     assertThat(sendAgain(invoice.eventId, UUID.randomUUID(), "").expect(409).text())
         .contains("attachment-expired");
   }
@@ -398,6 +426,50 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertThat(situations.of(List.of(ofOtherOrder, key)).values())
         .extracting(Situations.Current::situation)
         .containsExactly(Situation.SENT, Situation.SENT);
+  }
+
+  @Test
+  void handledEmailKeepsItsReasonAndIsLeftOutOfACorrection() throws Exception {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    UUID rejected = rejected(request(ADDRESS), "No such user");
+
+    for (UUID email : List.of(receipt, rejected)) {
+      assertThat(inParallel(2, () -> handled(email).status())).containsOnly(200);
+      assertAdvice(
+          email,
+          "DISCARDED",
+          "This address does not exist; the email was marked as handled, so nothing is left to do.",
+          "SEND_AGAIN");
+      assertThat(audit(email)).containsExactly("agent DISCARD");
+    }
+
+    ORDERS.showsCorrection(order, RIGHT);
+    correct().expect(200);
+    assertThat(resendsOfOrder()).isZero();
+  }
+
+  @Test
+  void onlyAnEmailThatWasCertainlyRejectedCanBeHandled() {
+    sentReceipt();
+    UUID unknown = unknown(request(ADDRESS));
+    UUID inDoubt = rejected(request(ADDRESS), "No such user");
+    jdbc.sql("update processed_event set unknown_since = now() where event_id = ?")
+        .param(inDoubt)
+        .update();
+    UUID broken = rejected(request(ADDRESS), "No such user");
+    jdbc.sql("update dead_letter set cause = 'UNEXPECTED' where event_id = ?")
+        .param(broken)
+        .update();
+
+    for (UUID email : List.of(receipt, unknown, inDoubt, broken)) {
+      assertThat(handled(email).expect(409).text()).contains("cannot-be-handled");
+    }
+    handled(UUID.randomUUID()).expect(404);
+
+    for (UUID email : List.of(unknown, inDoubt, broken)) {
+      assertThat(deadLetterOf(email)).startsWith("OPEN");
+      operator().post("/dead-letters/" + idOf(email) + "/discard", Map.of("reason", "test"));
+    }
   }
 
   @Test
@@ -502,6 +574,10 @@ class SupportActionsIT extends ServiceWithWebhooks {
             "POST",
             "/orders/" + order + "/emails/" + email + "/send-again",
             "{\"key\":\"%s\"%s}".formatted(key, fields));
+  }
+
+  private Response handled(UUID email) {
+    return support().call("POST", "/orders/" + order + "/emails/" + email + "/handled", "{}");
   }
 
   private Response arrived(UUID email) {

@@ -116,6 +116,8 @@ enum Action {
   SEND_AGAIN(Theme.FAILURES, 3),
   /** On the support page, or with the target 2 for a selection of dead letters. */
   CONFIRM_ARRIVAL(Theme.FAILURES, 2),
+  /** "Handled", for any email. The target 0 selects one that needs attention. */
+  MARK_HANDLED(Theme.FAILURES, 2),
   COMPARE_VIEWS(Theme.FAILURES, 1),
 
   REPORT_DELIVERY(Theme.REPORTS, 2),
@@ -159,6 +161,9 @@ enum Action {
   /** A failed correction. */
   RETRY_WITH_ANOTHER_ADDRESS(Theme.TABLE, 2),
   DISMISS_ROW(Theme.TABLE, 1),
+  REQUEST_FOR_INVALID_ADDRESS(Theme.TABLE, 1),
+  /** "Handled", for every rejected report. */
+  MARK_REPORTS_HANDLED(Theme.TABLE, 2),
 
   /** Here and below, the shop commits a report now, and Kabar receives it later. */
   ORDER_LATE(Theme.ARRIVAL, 2),

@@ -108,6 +108,13 @@ final class Entrances {
     readTableAndKeepHouse();
   }
 
+  void requestForInvalidAddress() {
+    insert(
+        Report.Type.EMAIL,
+        Map.of("kind", "note", "key", Support.MISTYPED + world.time.millis(), "to", "ani@gmail"));
+    readTableAndKeepHouse();
+  }
+
   void post(Report report) {
     if (!world.link.up) {
       report.outOfTurn = true;

@@ -34,6 +34,8 @@ enum Guarantee {
   MISSING_EMAIL_IS_NAMED,
   BALANCE_IS_COMPLETE,
   VIEWS_AGREE,
+  /** "Handled" closes no email that has arrived, and no report with another error. */
+  SUPPORT_CLOSES_ONLY_REJECTIONS,
   SEARCH_FINDS_CUSTOMER;
 
   /** Ends a run. */

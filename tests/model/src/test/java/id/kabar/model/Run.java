@@ -364,6 +364,9 @@ final class Run {
           support.confirmArrival(step);
         }
       }
+      case MARK_HANDLED -> support.markHandled(step);
+      case MARK_REPORTS_HANDLED -> support.markReportsHandled();
+      case REQUEST_FOR_INVALID_ADDRESS -> entrances.requestForInvalidAddress();
       case SEARCH -> pick(step, support::canSearch).ifPresent(support::search);
       case COMPARE_VIEWS -> {
         guarantees.views.check();

@@ -14,6 +14,9 @@ import tools.jackson.databind.JsonNode;
 /** What support staff do on their page. Kabar may reject any of it for the current state. */
 final class Support {
 
+  /** Starts the key of an email whose recipient is its only error. */
+  static final String MISTYPED = "mistyped-";
+
   private final World world;
   private final Shop shop;
   private final Entrances entrances;
@@ -133,6 +136,39 @@ final class Support {
                 .toList())
         .filter(email -> post(email, "/arrived", Map.of()).succeeded())
         .ifPresent(email -> guarantees.ledger.permitAsSent(Views.idOf(email)));
+  }
+
+  void markHandled(Step step) {
+    step.pick(finishedEmails())
+        .filter(email -> post(email, "/handled", Map.of()).succeeded())
+        .filter(email -> email.required("needsAttention").asBoolean())
+        .map(Views::idOf)
+        .ifPresent(
+            id -> {
+              guarantees.accounts.noteDiscarded(id);
+              Guarantee.SUPPORT_CLOSES_ONLY_REJECTIONS.require(
+                  world.provider.accepted().stream()
+                      .filter(each -> each.key().equals(id))
+                      .noneMatch(guarantees.duplicates::hasArrived),
+                  () -> guarantees.ledger.nameOf(id) + " has arrived");
+              Guarantee.VIEWS_AGREE.require(
+                  guarantees.views.list("attention=true").stream()
+                      .map(Views::idOf)
+                      .noneMatch(id::equals),
+                  () -> id + " still needs attention");
+            });
+  }
+
+  void markReportsHandled() {
+    for (JsonNode report :
+        world.notificationService.get("/emails?attention=true").required("rejectedReports")) {
+      Reply reply =
+          world.notificationService.post(
+              "/rejected-reports/" + report.required("id") + "/handled", Map.of());
+      Guarantee.SUPPORT_CLOSES_ONLY_REJECTIONS.require(
+          reply.succeeded() == report.path("reference").asString("").contains(MISTYPED),
+          () -> report + ": " + reply);
+    }
   }
 
   boolean canSearch(Customer customer) {

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 class Attention {
 
   /**
-   * The same numbers as in the chat alerts.
+   * Unlike the incidents, these numbers include wrong addresses.
    *
    * @param emails including the records that could not be read
    * @param rejectedReports null while order-service is unavailable

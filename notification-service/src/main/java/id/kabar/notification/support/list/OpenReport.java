@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param at when it was last rejected
  * @param summary what it means for the customer, and who can fix it
  * @param detail order-service's reason, for the shop's developers
+ * @param canBeHandled whether support may dismiss it
  */
 record OpenReport(
     long id,
@@ -21,7 +22,8 @@ record OpenReport(
     @Nullable String emailReference,
     Instant at,
     String summary,
-    String detail) {
+    String detail,
+    boolean canBeHandled) {
 
   static OpenReport of(RejectedReport report) {
     return new OpenReport(
@@ -33,7 +35,8 @@ record OpenReport(
         report.emailReference(),
         report.lastAt(),
         summary(report),
-        report.detail());
+        report.detail(),
+        Boolean.TRUE.equals(report.wrongRecipient()));
   }
 
   private static String summary(RejectedReport report) {
