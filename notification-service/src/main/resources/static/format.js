@@ -46,3 +46,14 @@ export function time(at, text = formatTime(at)) {
   made.dateTime = made.title = at;
   return made;
 }
+
+/** @type {Intl.DateTimeFormatOptions} */
+const SHORT = { month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit' };
+const thisYear = new Intl.DateTimeFormat(undefined, SHORT);
+const otherYear = new Intl.DateTimeFormat(undefined, { ...SHORT, year: 'numeric' });
+
+/** @param {string} at */
+export function shortTime(at) {
+  const date = new Date(at);
+  return time(at, (date.getFullYear() === new Date().getFullYear() ? thisYear : otherYear).format(date));
+}

@@ -1,5 +1,6 @@
-// The header of every page: the navigation, the account and Sign out.
+// The header of every page: the navigation, the account, Sign out and the banners.
 import { button, element, link, messageOf, notify } from './dom.js';
+import { banner, watchFlow } from './flow.js';
 import { inWords } from './format.js';
 import { onAccount, request, root } from './session.js';
 
@@ -30,7 +31,7 @@ document.body.prepend(element('header', 'site',
     element('strong', '', 'Kabar'),
     Object.assign(element('nav', '', ...pages), { ariaLabel: 'Pages' }),
     element('p', 'account', account, Object.assign(button('Sign out', signOut), { id: 'sign-out' })),
-    redirect));
+    redirect, banner));
 
 onAccount(({ name, role, redirectTo }) => {
   account.textContent = name === inWords(role) ? name : `${name} (${inWords(role)})`;
@@ -39,3 +40,4 @@ onAccount(({ name, role, redirectTo }) => {
 });
 addEventListener('hashchange', markCurrentPage);
 markCurrentPage();
+watchFlow();

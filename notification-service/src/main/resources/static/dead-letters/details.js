@@ -15,7 +15,7 @@ let shown = null;
 
 export const orderLink = ({ orderId, orderNumber, key, standalone }) => orderId ? link((standalone ? key : orderNumber) ?? orderId, '../#' + orderId) : 'Unknown';
 
-export const isUnknown = ({ state, cause }) => state === 'OPEN' && cause === 'OUTCOME_UNKNOWN';
+export const isUnknown = ({ state, cause, mayHaveArrived }) => mayHaveArrived || (state === 'OPEN' && cause === 'OUTCOME_UNKNOWN');
 
 export function retryOf(letter) {
   if (letter.state !== 'OPEN') return '';

@@ -85,6 +85,37 @@ export function confirmArrived(order, email) {
  * @param {Order} order
  * @param {Email} email
  */
+export function markHandled(order, email) {
+  confirmAction({
+    title: `Handled: ${emailName(order, email)}`, label: 'Mark as handled', reason: 'optional', danger: true,
+    text: `This email did not arrive. Mark it as handled if the recipient has got a new one, or needs none.
+        This is final: no later correction of the address sends it.`,
+    run: ({ reason }) => request('POST', `${pathOf(order, email)}/handled`, { reason }),
+    done: () => announce('The email is marked as handled.'),
+  });
+}
+
+/**
+ * @param {number} id
+ * @param {string} name
+ * @param {() => unknown} handled
+ */
+export function markReportHandled(id, name, handled) {
+  confirmAction({
+    title: `Handled: ${name}`, label: 'Delete the email', danger: true,
+    text: 'This deletes the email permanently, and it is never sent. Do so if the shop has sent a new one to the right address, or if none is needed.',
+    run: () => request('POST', `/rejected-reports/${id}/handled`, {}),
+    done: () => {
+      announce('The email was deleted.');
+      handled();
+    },
+  });
+}
+
+/**
+ * @param {Order} order
+ * @param {Email} email
+ */
 export function discard(order, email) {
   confirmAction({
     title: `Discard: ${emailName(order, email)}`, text: 'The email will not be sent.', label: 'Discard', danger: true, reason: 'required',

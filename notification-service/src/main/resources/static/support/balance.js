@@ -13,7 +13,7 @@ import { duration, showState } from './status.js';
  * @property {string} coveredFrom
  * @property {{from: string, to: string} | null} gap
  * @property {{orderId: string, occurredAt: string}[] | null} missingEvents
- * @property {{open: number, reports: Rejection[]} | null} rejectedReports
+ * @property {{open: number, reports: Rejection[], wrongRecipients?: {open: number, rows: number}} | null} rejectedReports
  * @property {{problem: string | null, late: boolean, waiting: number, oldestWaitingSeconds: number, failed: number} | null} shopOutbox
  */
 
@@ -33,8 +33,9 @@ function reconciliationState({ state, problem, balance, coveredFrom, gap, reject
   if (gap) return ['bad', `Events from ${formatTime(gap.from)} to ${formatTime(gap.to)} expired before they were reconciled, so emails of that period may be missing.`];
   if (shopOutbox?.problem) return ['bad', `The shop’s outbox cannot be checked: ${shopOutbox.problem}`];
   if (shopOutbox?.late) return ['bad', `The shop’s outbox is late: ${plural(shopOutbox.waiting, 'row')} waiting, the oldest for ${duration(shopOutbox.oldestWaitingSeconds * 1000)}.`];
-  if (shopOutbox?.failed) return ['bad', `No event is missing, but ${plural(shopOutbox.failed, 'row')} of the shop’s outbox failed, which caused no email.`];
-  if (rejectedReports?.open) return ['bad', `No event is missing, but Kabar rejected ${plural(rejectedReports.open, 'report')} from the shop, which caused no email.`];
+  const routine = rejectedReports?.wrongRecipients ?? { open: 0, rows: 0 };
+  if (shopOutbox && shopOutbox.failed > routine.rows) return ['bad', `No event is missing, but ${plural(shopOutbox.failed, 'row')} of the shop’s outbox failed, which caused no email.`];
+  if (rejectedReports?.open) return [rejectedReports.open > routine.open ? 'bad' : 'plain', `No event is missing, but Kabar rejected ${plural(rejectedReports.open, 'report')} from the shop, which caused no email.`];
   const recovered = balance.recovered ? `; ${plural(balance.recovered, 'lost event')} recovered automatically` : '';
   return ['good', `Every event is accounted for${recovered}. Coverage starts ${formatTime(coveredFrom)}.`];
 }

@@ -1,10 +1,10 @@
 // One email of an order: one sentence, one primary action and its history.
 import { button, element, link } from '../dom.js';
-import { logClues } from '../format.js';
-import { confirmArrived, correctAddress, discard, preview, sendAgain } from './actions.js';
+import { logClues, shortTime } from '../format.js';
+import { confirmArrived, correctAddress, discard, markHandled, preview, sendAgain } from './actions.js';
 import { plainHistory, technicalDetails } from './history.js';
 import { orderUrl } from './route.js';
-import { attachmentsOf, badge, emailName, shortTime, toneOf } from './words.js';
+import { attachmentsOf, badge, emailName, toneOf } from './words.js';
 
 /** @import { Email, Order } from './types.js' */
 /** @typedef {{name: string, label: string, run: (order: Order, email: Email) => void, permission?: string}} Action */
@@ -14,6 +14,7 @@ const ACTIONS = {
   CORRECT_ADDRESS: { name: 'correct-address', label: 'Correct the address', run: correctAddress },
   SEND_AGAIN: { name: 'send-again', label: 'Send again', run: sendAgain },
   CONFIRM_ARRIVED: { name: 'arrived', label: 'It arrived', run: confirmArrived },
+  MARK_HANDLED: { name: 'handled', label: 'Handled', run: markHandled },
 };
 
 /** Kabar does not keep the one-off address of an email that was sent again, so it must be entered again. @type {Action} */
@@ -28,8 +29,7 @@ function buttons(order, email) {
   const addressAtFault = email.needsAttention && !['FAILED', 'MAILBOX_FULL'].includes(email.situation);
   const actions = email.actions.flatMap(action => action === 'CORRECT_ADDRESS' && !addressAtFault ? SEND_TO_ADDRESS : ACTIONS[action] ?? []);
   // An email that is fine invites no action, and only the provider's log can decide an unknown outcome.
-  const futile = email.private && email.situation === 'ADDRESS_UNKNOWN';
-  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && !futile && actions[0];
+  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && actions[0];
   if (email.state !== 'ERASED' && !email.copyOf && !email.secret && !email.private) actions.push({ name: 'preview', label: 'Preview', run: preview });
   if (email.state === 'WAITING') actions.push({ name: 'discard', label: 'Discard', run: discard, permission: 'may-operate' });
   return actions.map(action => {

@@ -1,7 +1,6 @@
 // The steps of an email or an order: in plain words, and in full behind "Details".
 import { definitions, element } from '../dom.js';
-import { capitalized, time } from '../format.js';
-import { shortTime } from './words.js';
+import { capitalized, shortTime, time } from '../format.js';
 
 /** @import { Step } from './types.js' */
 

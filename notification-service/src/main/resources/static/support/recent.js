@@ -2,9 +2,10 @@
 import { byId, messageOf, typedById } from '../dom.js';
 import { plural } from '../format.js';
 import { refresh } from '../live.js';
+import { rejectedReport } from './report.js';
 import { NO_FILTER, goToList, listUrl } from './route.js';
 import { showRows, updateRows } from './rows.js';
-import { kindName, rejectedReport } from './words.js';
+import { kindName } from './words.js';
 
 /** @import { Get } from '../live.js' */
 /** @import { Filter } from './route.js' */
@@ -93,14 +94,16 @@ function showLink(id, url) {
 function showPage({ emails, next, note, rejectedReports = [] }) {
   showRows(emails);
   byId('table').hidden = emails.length === 0;
-  byId('empty').hidden = emails.length > 0 || Boolean(next);
+  byId('empty').hidden = emails.length > 0 || Boolean(next) || Boolean(rejectedReports?.length);
   byId('empty-text').textContent = emptyText();
   showLink('clear-filters', (filter.state || filter.kind || filter.period) && listUrl({ attention: filter.attention }));
   showLink('older', next && listUrl({ ...filter, after: next }));
   showLink('newest', filter.after && listUrl({ ...filter, after: '' }));
   byId('list-note').textContent = note ?? '';
   byId('reports').hidden = !rejectedReports?.length;
-  if (shownReports !== JSON.stringify(rejectedReports)) byId('report-list').replaceChildren(...(rejectedReports ?? []).map(rejectedReport));
+  if (shownReports !== JSON.stringify(rejectedReports)) {
+    byId('report-list').replaceChildren(...(rejectedReports ?? []).map(report => rejectedReport(report, () => byId('list-title').focus())));
+  }
   shownReports = JSON.stringify(rejectedReports);
   byId('show-new').hidden = true;
 }

@@ -1,7 +1,8 @@
 // The table of recent emails. Rows are kept, so that an update leaves the focus and the pointer's target in place.
 import { byId, element, link } from '../dom.js';
+import { shortTime } from '../format.js';
 import { orderUrl } from './route.js';
-import { badge, emailTitle, kindName, markAttention, shortTime } from './words.js';
+import { badge, emailTitle, kindName, markAttention } from './words.js';
 
 /** @import { ListedEmail } from './types.js' */
 

@@ -2,8 +2,9 @@
 import { byId, element, link, messageOf, typedById } from '../dom.js';
 import { UUID, plural } from '../format.js';
 import { request } from '../session.js';
+import { rejectedReport } from './report.js';
 import { NO_FILTER, currentRoute, goToList, orderUrl } from './route.js';
-import { emailTitle, entry, rejectedReport } from './words.js';
+import { emailTitle, entry } from './words.js';
 
 /** @import { Match, SearchResult } from './types.js' */
 
@@ -71,7 +72,8 @@ export async function showSearch(text) {
   try {
     const result = await find(text);
     if (search !== latestSearch) return;
-    showOutcome(outcomeOf(result, text), [...result.matches.map(matchItem), ...result.rejectedReports.map(rejectedReport)]);
+    showOutcome(outcomeOf(result, text), [...result.matches.map(matchItem), ...result.rejectedReports.map(report => rejectedReport(report, () => showSearch(text)))]);
+    byId('search-status').append(element('strong', 'on-its-way', 'A recent email may still be on its way from the shop to Kabar. Search again when the delay is over.'));
     return result;
   } catch (problem) {
     if (search === latestSearch) showOutcome(`The search failed: ${messageOf(problem)}`);

@@ -71,7 +71,7 @@
  * @property {boolean} needsAttention
  */
 
-/** @typedef {{kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
+/** @typedef {{id: number, canBeHandled?: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
 /** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, kinds: string[]}} EmailPage */
 /** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean, latest?: ListedEmail}} Match */
 /** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean}} SearchResult */

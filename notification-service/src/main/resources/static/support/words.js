@@ -1,9 +1,8 @@
 // Names and marks for orders and emails, shared by the list and the order.
-import { element, link } from '../dom.js';
-import { capitalized, time } from '../format.js';
-import { lookupUrl } from './route.js';
+import { element } from '../dom.js';
+import { capitalized, shortTime } from '../format.js';
 
-/** @import { Attachment, Email, Order, RejectedReport } from './types.js' */
+/** @import { Attachment, Email, Order } from './types.js' */
 
 /** @type {Record<string, string>} */
 const TONES = { SENT: 'good', DELIVERED: 'good', ARRIVED: 'good', WAITING: 'busy', OUTCOME_UNKNOWN: 'wait' };
@@ -12,17 +11,6 @@ const TONES = { SENT: 'good', DELIVERED: 'good', ARRIVED: 'good', WAITING: 'busy
 const MINOR_UNITS = {
   0: 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF', 3: 'BHD IQD JOD KWD LYD OMR TND', 4: 'CLF UYW',
 };
-
-/** @type {Intl.DateTimeFormatOptions} */
-const SHORT = { month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit' };
-const thisYear = new Intl.DateTimeFormat(undefined, SHORT);
-const otherYear = new Intl.DateTimeFormat(undefined, { ...SHORT, year: 'numeric' });
-
-/** @param {string} at */
-export function shortTime(at) {
-  const date = new Date(at);
-  return time(at, (date.getFullYear() === new Date().getFullYear() ? thisYear : otherYear).format(date));
-}
 
 /** @typedef {Pick<Email, 'label' | 'situation' | 'needsAttention'>} Status */
 
@@ -98,13 +86,4 @@ export function entry(title, facts, at, status) {
   const item = element('li', '', element('div', 'about', title, facts), status ? badge(status) : '', shortTime(at));
   if (status) markAttention(item, status);
   return item;
-}
-
-/** @param {RejectedReport} report */
-export function rejectedReport({ kind, orderNumber, orderId, reference, emailReference, at, summary, detail }) {
-  const order = orderNumber ?? orderId ?? emailReference;
-  const title = [kind === 'email' && kindName(reference?.split('/')[0] || kind), order].filter(Boolean).join(' · ');
-  return entry(order ? link(title, lookupUrl(order)) : element('strong', '', title || 'No order'),
-      element('div', '', summary, element('details', 'technical', element('summary', '', 'Details'), detail)),
-      at, { label: 'Rejected', situation: 'FAILED', needsAttention: true });
 }

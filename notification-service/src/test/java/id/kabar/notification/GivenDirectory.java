@@ -70,7 +70,8 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
         JSON.readTree(
             """
         {"id":8,"kind":"email","reference":"wc-customer_invoice/7","emailReference":"%s","attempts":1,"status":400,
-         "firstAt":"2026-11-30T10:15:00Z","lastAt":"2026-11-30T10:15:00Z","detail":"to is invalid","errors":[{"field":"to"}]}
+         "firstAt":"2026-11-30T10:15:00Z","lastAt":"2026-11-30T10:15:00Z","detail":"to is invalid","errors":[{"field":"to"}],
+         "wrongRecipient":true}
         """
                 .formatted(reference));
     rejected.put(reference, List.of(report));

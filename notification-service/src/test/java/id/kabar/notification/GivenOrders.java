@@ -63,6 +63,7 @@ public final class GivenOrders {
   public GivenOrders() {
     server.start();
     server.stubFor(get(anyUrl()).atPriority(10).willReturn(okJson("{}").withStatus(404)));
+    server.stubFor(post("/rejected-reports/8/handled").willReturn(okJson("{}")));
     EMPTY_LISTS.forEach(
         (path, body) ->
             server.stubFor(get(urlPathMatching(path)).atPriority(9).willReturn(okJson(body))));
@@ -157,6 +158,15 @@ public final class GivenOrders {
 
   public void forbidsPostsTo(String path) {
     server.stubFor(post(path).willReturn(okJson("{}").withStatus(403)));
+  }
+
+  /** Lets reconciliation succeed, until the result is closed. */
+  public Closeable hasAnEmptyFeed() {
+    var stub =
+        server.stubFor(
+            get(urlPathEqualTo("/events"))
+                .willReturn(okJson("{\"events\":[],\"next\":0,\"hasMore\":false}")));
+    return () -> server.removeStub(stub);
   }
 
   public List<String> postsTo(String path) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +32,10 @@ class OverviewPageIT extends ServiceWithWebhooks {
     awaitSent(event);
     open("operator");
 
-    browser.shows("#provider", "Emails are being sent");
+    browser.shows("#provider[data-tone=wait]", "Kabar cannot tell");
+    try (var _ = ORDERS.hasAnEmptyFeed()) {
+      browser.shows("#provider[data-tone=good]", "Emails are being sent");
+    }
     eventually().until(() -> browser.text("#sent").matches("[1-9].*"));
     assertThat(browser.all("#chart text.count")).hasSize(3);
     assertThat(browser.all("#chart text.time")).hasSizeGreaterThan(3);
@@ -38,6 +43,25 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.size(360, 1200);
     assertThat(browser.fitsTheWidth()).isTrue();
     browser.assertAccessible("overview-phone");
+  }
+
+  @Test
+  void everyPageShowsADelayAndOnlyOperatorsGetItsCause() throws IOException {
+    operator().post("/provider/pause", Map.of("reason", "<b>maintenance"));
+    browser.size(360, 740);
+
+    for (String page : List.of("/dead-letters/", "/templates/", "/#/overview")) {
+      browser.open("http://localhost:" + port + page, "operator", "secret");
+      browser.shows("#flow", "<b>maintenance");
+    }
+    browser.shows("#provider[data-tone=bad]", "Emails are delayed");
+    assertThat(browser.text("#flow")).contains("kabar notifications status");
+    assertThat(browser.fitsTheWidth()).isTrue();
+    browser.assertAccessible("delay-phone");
+
+    open("agent");
+    browser.shows("#flow", "Emails are delayed (since ");
+    assertThat(browser.text("#flow")).contains("Login codes").doesNotContain("maintenance");
   }
 
   @Test

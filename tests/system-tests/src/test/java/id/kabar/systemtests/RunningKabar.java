@@ -49,6 +49,9 @@ final class RunningKabar
           entry("SPRING_KAFKA_CONSUMER_HEARTBEATINTERVAL", "1s"),
           entry("SPRING_KAFKA_CONSUMER_PROPERTIES_SESSION_TIMEOUT_MS", "4000"));
 
+  /** Of the account "agent". */
+  static final String SUPPORT_PASSWORD = "support-in-tests";
+
   private static final AtomicInteger STARTS = new AtomicInteger();
 
   /** The stacks that no class uses now, and the others by the class that does. */
@@ -129,6 +132,8 @@ final class RunningKabar
         LocalStack.onFreePorts(home)
             .speaking(Locale.of("fa")) // writes other digits wherever text is not for machines
             .withEach(NOTIFICATION_SERVICE, _ -> SHORTER_WAITS)
+            .with(NOTIFICATION_SERVICE, "OPERATOR_USERS_AGENT_ROLE", "support")
+            .with(NOTIFICATION_SERVICE, "OPERATOR_USERS_AGENT_PASSWORD", SUPPORT_PASSWORD)
             // In the slow tier, two instances migrate the first stack's database concurrently.
             .with(
                 NOTIFICATION_SERVICE, number > 1 || Boolean.getBoolean("kabar.quick-tier") ? 1 : 2)

@@ -252,6 +252,9 @@ class EmailListPageIT extends ServiceWithWebhooks {
 
     browser.shows("#emails .summary", "correct a wrong one in the shop");
     browser.assertAccessible("private-phone");
+    browser.click("#emails .main.handled");
+    browser.shows("#act-text", "no later correction");
+    browser.click("#act-cancel");
     browser.click("#emails .send-again:not(.main)");
     browser.click("#act-do");
     browser.shows("#emails", "Sent again to the same address");
@@ -269,6 +272,16 @@ class EmailListPageIT extends ServiceWithWebhooks {
     browser.shows("#matches .attention", "Customer invoice · 283");
     browser.shows("#matches .attention", "Correct the address in the shop");
     browser.assertAccessible("rejected-phone");
+
+    browser.click("#matches .handled");
+    browser.shows("#act-text", "deletes the email");
+    browser.click("#act-do");
+
+    browser.shows("#notice", "The email was deleted.");
+    assertThat(ORDERS.postsTo("/rejected-reports/8/handled"))
+        .containsExactly("{\"requestedBy\":\"agent\"}");
+    assertThat(one(String.class, "select operator from dead_letter_audit where action = 'DISMISS'"))
+        .isEqualTo("agent");
   }
 
   private UUID sentMessage(String reference, String kind, String subject) {

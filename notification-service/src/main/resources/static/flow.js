@@ -1,0 +1,59 @@
+// Shows the server's answer to "are emails flowing?": a banner on every page unless they are, and one line where a page has a place for it.
+import { element } from './dom.js';
+import { capitalized, shortTime } from './format.js';
+import { request } from './session.js';
+
+/** @typedef {{problem: string, detail: string, fix: string}} Cause */
+/** @typedef {{state: string, since: string | null, searchIncomplete: boolean, causes: Cause[]}} Flow */
+
+const INTERVAL_MILLIS = 5000;
+
+/** Only a state with an effect has a banner. @type {Record<string, {tone: string, headline: string, effect?: string}>} */
+const WORDS = {
+  FLOWING: { tone: 'good', headline: 'Emails are being sent' },
+  PARTLY_CHECKED: { tone: 'plain', headline: 'No delay is known, but some of Kabar’s checks are turned off' },
+  DELAYED: {
+    tone: 'bad', headline: 'Emails are delayed',
+    effect: 'Waiting emails go out after the fix, so do not send them again. Login codes and password links may expire first.',
+  },
+  UNKNOWN: {
+    tone: 'wait', headline: 'Kabar cannot tell whether emails are being sent',
+    effect: 'They may be delayed, and login codes and password links may expire.',
+  },
+};
+
+/** @type {Flow} */
+const NO_RESPONSE = { state: 'UNKNOWN', since: null, searchIncomplete: true, causes: [] };
+
+export const banner = Object.assign(element('div'), { id: 'flow', role: 'status' });
+
+let shown = '';
+
+/** @param {Cause} cause its commands are in backticks */
+const causeItem = ({ problem, detail, fix }) => element('li', '', element('p', '', `${problem}. ${capitalized(detail)}`),
+    element('p', '', ...fix.split('`').map((part, index) => index % 2 ? element('code', '', part) : part)));
+
+/** @param {Flow} flow */
+function show({ state, since, searchIncomplete, causes }) {
+  const { tone, headline, effect } = WORDS[state] ?? WORDS.UNKNOWN;
+  document.body.classList.toggle('search-incomplete', searchIncomplete);
+  for (const line of document.querySelectorAll('.flow')) {
+    line.setAttribute('data-tone', tone);
+    line.textContent = headline;
+  }
+  banner.dataset.tone = tone;
+  banner.replaceChildren(...effect ? [
+    element('p', '', element('strong', '', headline), ...since ? [' (since ', shortTime(since), ')'] : []),
+    element('p', '', effect, ' The person who runs Kabar for your shop can fix this.'),
+    element('ul', '', ...causes.map(causeItem))] : []);
+}
+
+/** Apart from the page's own updates, which an outage may stall. */
+export async function watchFlow() {
+  if (!document.hidden || !shown) {
+    const flow = await request('GET', '/flow', undefined, { background: true }).catch(() => NO_RESPONSE);
+    if (JSON.stringify(flow) !== shown) show(flow); // a screen reader announces every change
+    shown = JSON.stringify(flow);
+  }
+  setTimeout(watchFlow, INTERVAL_MILLIS);
+}
