@@ -44,7 +44,7 @@ record FailureConditions(
 
   /** A failed row is usually a rejected report too, so both are one incident. */
   Optional<Observation> ofReports(RejectedReports rejected) {
-    long reports = rejected.open() - rejected.wrongRecipients().open();
+    int reports = rejected.open() - rejected.wrongRecipients().open();
     Optional<Long> rows =
         lookUp(orders::shopOutbox)
             .filter(outbox -> outbox.problem() == null)
