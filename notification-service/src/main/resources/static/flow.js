@@ -44,7 +44,7 @@ function show({ state, since, searchIncomplete, causes }) {
   banner.dataset.tone = tone;
   banner.replaceChildren(...effect ? [
     element('p', '', element('strong', '', headline), ...since ? [' (since ', shortTime(since), ')'] : []),
-    element('p', '', effect, ' The person who runs Kabar for your shop can fix this.'),
+    element('p', '', effect, ' Tell the operator: the person who runs Kabar for your shop can fix this.'),
     element('ul', '', ...causes.map(causeItem))] : []);
 }
 

@@ -130,7 +130,8 @@ export async function loadRecent(get, background) {
     const hasLinks = !byId('table').hidden || !byId('reports').hidden;
     if (!awaited && shownReports !== null && hasLinks && mayBeInUse()) offerPage(page);
     else showPage(page);
-    if (awaited) byId('list-status').textContent = page.emails.length > 0 ? `${plural(page.emails.length, 'email')} shown.` : emptyText();
+    const shown = page.emails.length + (page.rejectedReports?.length ?? 0);
+    if (awaited) byId('list-status').textContent = shown > 0 ? `${plural(shown, 'email')} shown.` : emptyText();
   } catch (problem) {
     if (request !== latestRequest) return;
     if (shownReports !== null) throw problem; // the list stays, marked as out of date
