@@ -27,6 +27,6 @@ class ServerCliTest {
   void scriptStartsExactlyTheseCommandsFromThisModule() {
     String names = String.join(" | ", ServerCli.commandLine(Map.of()).getSubcommands().keySet());
 
-    assertThat(Path.of("../../kabar")).content().contains("  " + names + ") return 0");
+    assertThat(Path.of("../../kabar")).content().contains("  " + names + ") entry=one-server");
   }
 }
