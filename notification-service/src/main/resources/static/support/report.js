@@ -13,7 +13,8 @@ export function rejectedReport({ id, kind, orderNumber, orderId, reference, emai
   const title = [kind === 'email' && kindName(reference?.split('/')[0] || kind), order].filter(Boolean).join(' · ');
   const action = button('Handled', () => markReportHandled(id, title, handled), 'handled may-assist main');
   action.ariaLabel = `Handled: ${title}`;
+  const unnamed = canBeHandled && !order ? ' Kabar cannot show whose email this is. Look in the shop for what happened at this time, or ask an operator.' : '';
   return entry(order ? link(title, lookupUrl(order)) : element('strong', '', title || 'No order'),
-      element('div', '', summary, element('details', 'technical', element('summary', '', 'Details'), detail), canBeHandled ? action : ''),
+      element('div', '', summary, unnamed, element('details', 'technical', element('summary', '', 'Details'), detail), canBeHandled ? action : ''),
       at, { label: 'Rejected', situation: 'FAILED', needsAttention: true });
 }
