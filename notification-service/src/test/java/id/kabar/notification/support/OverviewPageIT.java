@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +21,13 @@ class OverviewPageIT extends ServiceWithWebhooks {
   @RegisterExtension static final Browser browser = new Browser();
 
   private final UUID event = UUID.randomUUID();
+
+  /** They would count in the balance, and as a delay. */
+  @BeforeEach
+  void removeWhatOtherTestsLeftWaiting() {
+    jdbc.sql("truncate expected_event, expected_event_count").update();
+    jdbc.sql("delete from inbox").update();
+  }
 
   @AfterEach
   void theConsoleShowsNoError() {
@@ -87,7 +95,6 @@ class OverviewPageIT extends ServiceWithWebhooks {
 
   @Test
   void showsTheBalanceOfAChosenPeriod() {
-    jdbc.sql("truncate expected_event, expected_event_count").update(); // rows of other tests
     jdbc.sql(
             """
             insert into expected_event (event_id, order_id, occurred_at, type, status)
