@@ -20,13 +20,14 @@ class MarkingFailureIT {
   private final GivenOutbox outbox = GivenOutbox.fresh();
   private final GivenTopic topic = GivenTopic.fresh();
 
+  /** No fix locks a table: dropping the trigger from each partition can deadlock with the relay. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
           revoke delete on outbox_event from outbox_relay   | grant delete on outbox_event to outbox_relay   | permission denied
-          create trigger disk_is_full before insert on outbox_archive for each row execute function disk_full() | drop trigger disk_is_full on outbox_archive | No space left
+          create trigger disk_is_full before insert on outbox_archive for each row execute function disk_full() | create or replace function disk_full() returns trigger language plpgsql as $$ begin return new; end $$ | No space left
           """)
   void relayThatCannotMarkEventsStopsPublishingAndReportsWhy(
       String breaks, String fixes, String reason) {
