@@ -2,7 +2,6 @@ package id.kabar.notification.content;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.UnreadableRecord;
@@ -11,6 +10,7 @@ import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.RenderWarnings;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;

@@ -2,12 +2,12 @@ package id.kabar.notification.sending;
 
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.content.mime.NotConvertible;
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.operators.Reasons;
 import java.util.Locale;

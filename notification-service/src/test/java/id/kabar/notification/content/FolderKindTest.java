@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.RenderWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

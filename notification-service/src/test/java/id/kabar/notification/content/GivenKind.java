@@ -2,9 +2,9 @@ package id.kabar.notification.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.RenderWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

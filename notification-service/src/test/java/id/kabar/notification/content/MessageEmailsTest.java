@@ -10,7 +10,6 @@ import static org.mockito.Mockito.when;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.RequestForm;
@@ -19,6 +18,7 @@ import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.RenderWarnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

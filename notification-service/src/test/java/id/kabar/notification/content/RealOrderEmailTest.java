@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.RenderWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package id.kabar.notification.content.mime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.MimeTree;
 import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import id.kabar.notification.content.templates.DerivedBodies;
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.AddressHeader;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.support.mime.RawMessage;

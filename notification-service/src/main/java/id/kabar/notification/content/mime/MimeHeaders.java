@@ -1,6 +1,6 @@
 package id.kabar.notification.content.mime;
 
-import id.kabar.notification.content.templates.RenderWarnings;
+import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.AddressHeader;
 import id.kabar.notification.provider.mime.JsonHeader;
 import id.kabar.notification.settings.Mailbox;

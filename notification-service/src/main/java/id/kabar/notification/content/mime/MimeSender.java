@@ -1,7 +1,7 @@
 package id.kabar.notification.content.mime;
 
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.event.SenderForm;
+import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.AddressHeader;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.support.mime.RawMessage;

@@ -1,5 +1,6 @@
 package id.kabar.notification.content.templates;
 
+import id.kabar.notification.provider.RenderWarnings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

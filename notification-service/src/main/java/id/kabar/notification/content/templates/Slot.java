@@ -3,6 +3,7 @@ package id.kabar.notification.content.templates;
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
+import id.kabar.notification.provider.RenderWarnings;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;

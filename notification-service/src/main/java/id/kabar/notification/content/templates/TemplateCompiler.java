@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
 import com.samskivert.mustache.Template;
+import id.kabar.notification.provider.RenderWarnings;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.samskivert.mustache.BasicCollector;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
+import id.kabar.notification.provider.RenderWarnings;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;

@@ -1,5 +1,6 @@
 package id.kabar.notification.content.templates;
 
+import id.kabar.notification.provider.RenderWarnings;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import id.kabar.notification.content.templates.RenderWarnings;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.ses.SesLinks;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.support.mime.RawMessage;

@@ -2,6 +2,7 @@ package id.kabar.notification.content.templates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.provider.RenderWarnings;
 import java.util.IntSummaryStatistics;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,4 +1,4 @@
-package id.kabar.notification.content.templates;
+package id.kabar.notification.provider;
 
 import java.util.LinkedHashSet;
 import java.util.List;
