@@ -27,6 +27,13 @@ final class PlainText implements NodeVisitor {
   private static final Map<String, String> SHIFTED_DIGITS =
       Map.of("sup", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻", "sub", "₀₁₂₃₄₅₆₇₈₉₊₋");
 
+  private static final Set<String> STRUCK_OUT = Set.of("del", "s", "strike");
+  private static final String STRIKE = "~~";
+
+  /** Follows a preheader, to keep the body out of a mailbox's preview. A single joiner stays. */
+  private static final Pattern PADDING =
+      Pattern.compile("\\h?(?:[\\u00ad\\u034f\\u200b-\\u200d\\u2060\\u2800\\ufeff]++\\h*+){2,}+");
+
   private final boolean former;
   private final StringBuilder out = new StringBuilder();
 
@@ -35,6 +42,14 @@ final class PlainText implements NodeVisitor {
 
   /** Where each open link begins in {@link #labels}. */
   private final Map<Element, Integer> openLinks = new HashMap<>();
+
+  /** The latest number of each open ordered list. */
+  private final Map<Element, Integer> openLists = new HashMap<>();
+
+  /** The outermost open element that is struck out, and where its text begins. */
+  private @Nullable Element struckOut;
+
+  private int struckOutFrom;
 
   private int openPreElements;
 
@@ -56,17 +71,25 @@ final class PlainText implements NodeVisitor {
   public void head(Node node, int depth) {
     if (node instanceof TextNode textNode) {
       String text = openPreElements > 0 ? textNode.getWholeText() : textNode.text();
-      add(shifted(text));
+      add(shifted(former ? text : PADDING.matcher(text).replaceAll(" ")));
       addToLabels(text);
     } else if (node instanceof Element element) {
       separate(element);
       if (element.hasAttr("href")) {
         openLinks.put(element, labels.length());
       }
+      if (!former
+          && struckOut == null
+          && (STRUCK_OUT.contains(element.normalName())
+              || element.attr("style").contains("line-through"))) {
+        struckOut = element;
+        struckOutFrom = out.length();
+      }
       switch (element.normalName()) {
         case "br" -> out.append('\n');
         case "pre" -> openPreElements++;
-        case "li" -> add("- ");
+        case "ol" -> openLists.put(element, number(element.attr("start"), 1) - 1);
+        case "li" -> add(bullet(element));
         case "img" -> add(element.attr("alt"));
         case "sup", "sub" ->
             shiftedDigits =
@@ -83,14 +106,39 @@ final class PlainText implements NodeVisitor {
     if (node instanceof Element element) {
       switch (element.normalName()) {
         case "pre" -> openPreElements--;
+        case "ol" -> openLists.remove(element);
         case "sup", "sub" -> shiftedDigits = null;
         default -> {}
+      }
+      if (element.equals(struckOut)) {
+        markStruckOut();
       }
       Integer labelStart = openLinks.remove(element);
       if (labelStart != null) {
         addTarget(NOT_A_TARGET.matcher(element.attr("href").strip()).replaceFirst(""), labelStart);
       }
       separate(element);
+    }
+  }
+
+  private String bullet(Element item) {
+    Integer number =
+        openLists.computeIfPresent(
+            item.parent(), (_, last) -> number(item.attr("value"), last + 1));
+    return former || number == null ? "- " : number + ". ";
+  }
+
+  private static int number(String attribute, int otherwise) {
+    return attribute.matches("-?\\d{1,9}") ? Integer.parseInt(attribute) : otherwise;
+  }
+
+  /** Keeps a former price apart from the current one. */
+  private void markStruckOut() {
+    String text = out.substring(struckOutFrom).strip();
+    struckOut = null;
+    if (!text.isEmpty()) {
+      out.setLength(struckOutFrom);
+      add(" " + STRIKE + text + STRIKE + " ");
     }
   }
 

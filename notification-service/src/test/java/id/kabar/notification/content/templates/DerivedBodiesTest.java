@@ -104,12 +104,28 @@ class DerivedBodiesTest {
           $19<sup><b>.</b>99</sup>                | $19.99   | $19.99
           $19.<sup>99</sup>                       | $19.99   | $19.99
           1<sup>st</sup>                          | 1st      | 1st
+          <del>$12.00</del>$8.00                  | ~~$12.00~~ $8.00 | $12.00$8.00
+          a<s> <b>b</b> </s> c<strike> </strike>  | a ~~b~~ c | a b c
+          <i style="text-decoration: line-through"><s>2</s></i>1 | ~~2~~ 1 | 21
+          a&nbsp;&zwnj;&nbsp;&zwnj;&#847; &#8199;b | a b     | a \u200c \u200c\u034f \u2007b
+          a&zwnj;b&zwj;c                          | a\u200cb\u200dc | a\u200cb\u200dc
           <a href=ab> a<i hidden>x</i><b>b </a>   | ab       | ab
           <a href=ab><img alt=ab></a>             | ab <ab>  | ab <ab>
           """)
   void textReadsAsTheHtmlDoes(String html, String text, String former) {
     assertThat(DerivedBodies.textOf(html, false)).isEqualTo(text + "\n");
     assertThat(DerivedBodies.textOf(html, true)).isEqualTo(former + "\n");
+  }
+
+  @Test
+  void numbersTheItemsOfAnOrderedList() {
+    String html =
+        "<ol start=3><li>a<ul><li>b</ul><li>c<ol start=x><li>d</ol><li value=9>e<li>f</ol>";
+
+    assertThat(DerivedBodies.textOf(html, false))
+        .isEqualToNormalizingWhitespace("3. a - b 4. c 1. d 9. e 10. f");
+    assertThat(DerivedBodies.textOf(html, true))
+        .isEqualToNormalizingWhitespace("- a - b - c - d - e - f");
   }
 
   @ParameterizedTest
