@@ -26,7 +26,7 @@ public record Attachment(
     @JsonInclude(Include.NON_NULL) @Nullable String contentId) {
 
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]");
-  private static final Pattern UNSAFE_IN_ID = Pattern.compile("[^!-~]|[\"\\\\<>]");
+  static final Pattern UNSAFE_IN_ID = Pattern.compile("[^!-~]|[\"\\\\<>]");
   private static final String TOKEN = "[\\w!#$&^.+-]{1,127}";
 
   /** Mail servers and clients parse and rewrite message and multipart parts (RFC 2045, 6.4). */

@@ -1,9 +1,10 @@
 package id.kabar.notification.provider;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -23,8 +24,7 @@ public final class ContentIds {
   }
 
   /**
-   * Replaces each id that the provider would reject, also in the HTML. The replacement has 42
-   * letters, digits, hyphens and one {@code @}, and is the same for every attempt.
+   * Replaces each id that the provider would reject, also in the HTML.
    *
    * @param allowed a regular expression for the ids that the provider accepts
    */
@@ -36,22 +36,40 @@ public final class ContentIds {
       if (id == null || id.matches(allowed)) {
         files.add(file);
       } else {
-        String other = UUID.nameUUIDFromBytes(id.getBytes(US_ASCII)) + "@kabar";
-        html = urlOf(id).matcher(html).replaceAll("cid:" + other);
-        files.add(new Attachment(file.name(), file.contentType(), file.content(), other));
+        html = withSubstitute(html, id);
+        files.add(new Attachment(file.name(), file.contentType(), file.content(), substitute(id)));
       }
     }
     return email.withHtml(html).withAttachments(files);
   }
 
-  /** The URL may percent-encode any character (RFC 2392). */
+  /** Whether an {@link Attachment} keeps this id unchanged. */
+  public static boolean isValid(String id) {
+    return !Attachment.UNSAFE_IN_ID.matcher(id).find();
+  }
+
+  /** Has 42 letters, digits, hyphens and one {@code @}, and is the same for every attempt. */
+  public static String substitute(String id) {
+    return UUID.nameUUIDFromBytes(id.getBytes(UTF_8)) + "@kabar";
+  }
+
+  /** Points the URLs of an id to its {@link #substitute}. */
+  public static String withSubstitute(String html, String id) {
+    return urlOf(id).matcher(html).replaceAll("cid:" + substitute(id));
+  }
+
   private static Pattern urlOf(String id) {
     return Pattern.compile(
-        id.chars()
-            .mapToObj(
-                c ->
-                    String.format(
-                        Locale.ROOT, "(?:%s\\x%02x|(?i:%%%02x))", c == '&' ? "&amp;|" : "", c, c))
+        id.codePoints()
+            .mapToObj(ContentIds::spellings)
             .collect(joining("", "(?i:cid:)", "(?![^\\s\"'<>)&])")));
+  }
+
+  /** The URL may percent-encode any character (RFC 2392). */
+  private static String spellings(int c) {
+    String encoded =
+        HexFormat.of().withPrefix("%").formatHex(Character.toString(c).getBytes(UTF_8));
+    return String.format(
+        Locale.ROOT, "(?:%s\\x{%x}|(?i:%s))", c == '&' ? "&amp;|" : "", c, encoded);
   }
 }

@@ -23,7 +23,7 @@ public final class MimeReader {
 
   /** A file may start with a byte order mark, and with the separator line of an mbox. */
   private static final Pattern PREAMBLE =
-      Pattern.compile("(\\xEF\\xBB\\xBF)?(From (?![ \\t]*:)[^\\r\\n]*\\r?\\n)?");
+      Pattern.compile("(\\xEF\\xBB\\xBF)?(From (?![ \\t]*:)[^\\r\\n]*\\r*\\n)?");
 
   /** Any line with a colon looks like a header, so an email must have one of these. */
   private static final Pattern USUAL_HEADER =
@@ -31,6 +31,11 @@ public final class MimeReader {
 
   /** As a shell's echo writes it. The whole email would pass for one header. */
   private static final Pattern ESCAPED_LINE_END = Pattern.compile(".*\\\\n(\\\\r)?\\\\n");
+
+  /** Headers with an empty line after each. All but the first would be sent as the body. */
+  private static final Pattern DOUBLED_LINE_ENDS =
+      Pattern.compile(
+          "(?id)(?>([\\w-]+:|[ \\t]).*\\n(\\r?\\n|\\r))+(Bcc|Message-ID|MIME-Version|Content-Type):");
 
   private static final Pattern BASE64 = Pattern.compile("[\\w+/-]{16}[\\w+/=\\r\\n-]*");
 
@@ -77,6 +82,9 @@ public final class MimeReader {
               MAX_HEADER_BYTES);
       if (email.names().size() == 1 && ESCAPED_LINE_END.matcher(start).lookingAt()) {
         fault = "it has a backslash and an n in place of each line end";
+      } else if (DOUBLED_LINE_ENDS.matcher(start.substring(skipped)).lookingAt()) {
+        fault =
+            "its line ends were converted twice, so an empty line follows each header; encode the bytes that your mail library writes";
       } else if (email.names().stream().anyMatch(USUAL_HEADER.asMatchPredicate())) {
         return new MimeMessage(email);
       }

@@ -56,6 +56,20 @@ class MimeReaderTest {
     }
   }
 
+  @Test
+  void doubledCarriageReturnsDoNotMoveBccIntoTheBody() {
+    assertThat(stored(mime("From a\r\r\nTo: a\r\r\nBcc: b\r\r\n\r\r\nHalo")).content())
+        .asString(UTF_8)
+        .isEqualTo("To: a\r\n" + ENVELOPE + "\r\nHalo\r\n");
+  }
+
+  @Test
+  void bodyMayLookLikeHeaders() {
+    assertThat(stored(mime("Subject: Contact form\n\nFrom: Ani\n\nDate: today")).content())
+        .asString(UTF_8)
+        .endsWith("From: Ani\r\n\r\nDate: today\r\n");
+  }
+
   static Stream<Arguments> notEmails() {
     return Stream.of(
         arguments("'message': {'mime': 'Subject: z0ne'}", "encode the whole email as Base64"),
@@ -67,6 +81,8 @@ class MimeReaderTest {
         arguments(mime("%PDF-1.7\nz0ne"), "it is a PDF"),
         arguments(mime("U3ViamVjdDogejBuZQoKYQ=="), "encoded twice"),
         arguments(mime("Subject: a\\n\\nz0ne\n"), "in place of each line end"),
+        arguments(mime("From: a\n\nTo: b,\n\n c\n\nBcc: z0ne\n\n\n\nHalo"), "converted twice"),
+        arguments(mime("To: a\r\n\r\nMIME-Version: 1.0\r\n\r\n\r\n\r\nz0ne"), "converted twice"),
         arguments(mime("Code: z0ne"), "does not start with headers"),
         arguments(mime("Subject: a\nDear z0ne"), "an empty line must precede the body"),
         arguments(mime("To: z0ne\n".repeat(30_000)), "within 262144 bytes"));

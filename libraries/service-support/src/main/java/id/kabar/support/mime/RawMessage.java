@@ -10,9 +10,9 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UnsupportedEncodingException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -121,22 +121,27 @@ public final class RawMessage {
   private static byte[] withCrlf(byte[] bytes) {
     boolean open = bytes.length > 0 && !isLineEnd(bytes[bytes.length - 1]);
     int missing = open ? 2 : 0;
-    for (int i = 0; i < bytes.length; i++) {
+    var repeated = new BitSet(); // a second conversion turns CRLF into CR CR LF
+    for (int i = bytes.length - 1; i >= 0; i--) {
       if (bytes[i] <= '\r' && isLineEnd(bytes[i]) && !isPartOfCrlf(bytes, i)) {
-        missing++;
+        if (bytes[i] == '\r' && (repeated.get(i + 1) || startsCrlf(bytes, i + 1))) {
+          repeated.set(i);
+        } else {
+          missing++;
+        }
       }
     }
-    if (missing == 0) {
+    if (missing == 0 && repeated.isEmpty()) {
       return bytes;
     }
-    byte[] result = new byte[bytes.length + missing];
+    byte[] result = new byte[bytes.length + missing - repeated.cardinality()];
     byte[] crlf = CRLF.getBytes(ISO_8859_1);
     ByteBuffer out = ByteBuffer.wrap(result);
     for (int i = 0; i < bytes.length; i++) {
-      if (isLineEnd(bytes[i]) && !isPartOfCrlf(bytes, i)) {
-        out.put(crlf);
-      } else {
+      if (!isLineEnd(bytes[i]) || isPartOfCrlf(bytes, i)) {
         out.put(bytes[i]);
+      } else if (!repeated.get(i)) {
+        out.put(crlf);
       }
     }
     out.put(crlf, 0, out.remaining());
@@ -148,9 +153,11 @@ public final class RawMessage {
   }
 
   private static boolean isPartOfCrlf(byte[] bytes, int i) {
-    return bytes[i] == '\r'
-        ? i + 1 < bytes.length && bytes[i + 1] == '\n'
-        : i > 0 && bytes[i - 1] == '\r';
+    return startsCrlf(bytes, i) || startsCrlf(bytes, i - 1);
+  }
+
+  private static boolean startsCrlf(byte[] bytes, int i) {
+    return i >= 0 && i + 1 < bytes.length && bytes[i] == '\r' && bytes[i + 1] == '\n';
   }
 
   /** The name of each header, as it was written. All other methods ignore the case of a name. */
@@ -182,13 +189,9 @@ public final class RawMessage {
 
   /** Decodes encoded words, and replaces the characters that a line cannot have. */
   public static String decoded(@Nullable String value) {
-    String text;
-    try {
-      text = value == null ? "" : MimeUtility.decodeText(value);
-    } catch (UnsupportedEncodingException unknownCharset) {
-      text = String.valueOf(value);
-    }
-    return NOT_IN_A_LINE.matcher(text).replaceAll(" ").strip();
+    return value == null
+        ? ""
+        : NOT_IN_A_LINE.matcher(EncodedWords.decode(value)).replaceAll(" ").strip();
   }
 
   /**

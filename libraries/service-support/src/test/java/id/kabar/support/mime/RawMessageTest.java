@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import jakarta.mail.internet.InternetAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RawMessageTest {
 
@@ -23,6 +25,34 @@ class RawMessageTest {
     assertThat(text(parse("A: 1\nB: 2\r\rone\r\ntwo")))
         .isEqualTo("A: 1\r\nB: 2\r\n\r\none\r\ntwo\r\n");
     assertThat(text(parse("A: 1"))).isEqualTo("A: 1\r\n\r\n");
+  }
+
+  @Test
+  void repairsLineEndsThatWereConvertedTwice() {
+    var email = parse("A: 1\r\r\nBcc: a@b.example\r\r\r\nB: 2\r\n\r\r\none\r\r\n\r\r\ntwo\r\r");
+
+    assertThat(text(email.without("Bcc"))).isEqualTo("A: 1\r\nB: 2\r\n\r\none\r\n\r\ntwo\r\n\r\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          =?UTF-8?Q?Gr=C3?= =?utf-8?B?vMOfZQ==?=         | Grüße
+          [Shop]=?UTF-8?B?w6k=?=!                        | [Shop]é!
+          =?utf-8?q?a?==?utf-8?q?b?= c =?utf-8?q?d_e?=   | ab c d e
+          =?utf-8?b?w6k?= =?iso-8859-2?q?=B3?=           | éł
+          =?utf-8*de?q?zwei Worte?=                      | zwei Worte
+          =?iso-8859-1?q?5_=80?= =?latin1?q?=80?=        | 5 €€
+          =?Shift_JIS?B?h0CHig==?=                       | ①㈱
+          =?ISO-2022-JP?B?GyRCLSEtahsoQg==?=             | ①㈱
+          =?euc-jp?q?=AD=A1?= =?ks_c_5601-1987?q?=8Cc?=  | ①똠
+          =?utf-8?q?a?= =?nope?q?b?= =?utf-8?b?c?=       | a =?nope?q?b?= =?utf-8?b?c?=
+          =?utf-8?q?=3D=3Futf-8=3Fq=3Fa=3F=3D?=          | =?utf-8?q?a?=
+          """)
+  void readsEncodedWordsAsAMailClientDoes(String written, String read) {
+    assertThat(RawMessage.decoded(written)).isEqualTo(read);
   }
 
   @Test

@@ -3,16 +3,20 @@ package id.kabar.notification.content.mime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.MimeTree;
+import id.kabar.support.mime.Charsets;
 import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
-import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Sorts the parts of a MIME message into a text, an HTML body and files. */
@@ -28,9 +32,13 @@ final class MimeBodies {
   String html = "";
   final List<Attachment> files = new ArrayList<>();
 
+  /** In reverse order, so that "logo 1" is not replaced inside "logo 1 large". */
+  private final Set<String> invalidIds = new TreeSet<>(Comparator.reverseOrder());
+
   MimeBodies(RawMessage message) {
     try {
       add(MimeTree.parse(message.toBytes()), true);
+      invalidIds.forEach(id -> html = ContentIds.withSubstitute(html, id));
     } catch (MimeTree.TooComplex e) {
       throw new NotConvertible(String.valueOf(e.getMessage()));
     } catch (MessagingException | IOException e) {
@@ -86,18 +94,14 @@ final class MimeBodies {
     }
   }
 
-  /** Reads ASCII and Latin-1 as their supersets, as a mail client does. */
+  /** A body that is labeled as ASCII, or not at all, is usually UTF-8. */
   private static Charset charsetOf(MimeTree part) throws MessagingException {
     String name = part.parameter("charset");
-    try {
-      return name == null || name.equalsIgnoreCase("us-ascii")
-          ? UTF_8
-          : Charset.forName(
-              name.equalsIgnoreCase("iso-8859-1") ? "windows-1252" : MimeUtility.javaCharset(name));
-    } catch (IllegalArgumentException unknown) {
+    var charset = Charsets.of(name == null || name.equalsIgnoreCase("us-ascii") ? "UTF-8" : name);
+    if (charset.isEmpty()) {
       RenderWarnings.add("a body has an unknown charset, and was read as UTF-8");
-      return UTF_8;
     }
+    return charset.orElse(UTF_8);
   }
 
   private static String nameOf(MimeTree part) throws MessagingException {
@@ -112,8 +116,15 @@ final class MimeBodies {
     return value == null ? "" : "; " + name + "=" + value;
   }
 
-  private static @Nullable String contentIdOf(MimeTree part) throws MessagingException {
-    String id = part.part().getContentID();
-    return id == null || id.length() > 255 ? null : id.strip().replaceAll("^<|>$", "");
+  private @Nullable String contentIdOf(MimeTree part) throws MessagingException {
+    String id = part.contentId();
+    if (id.length() > 253) {
+      return null;
+    }
+    if (ContentIds.isValid(id)) {
+      return id;
+    }
+    invalidIds.add(id);
+    return ContentIds.substitute(id);
   }
 }

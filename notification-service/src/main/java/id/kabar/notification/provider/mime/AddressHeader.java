@@ -19,6 +19,7 @@ public record AddressHeader(RawMessage message, String name) {
   private static final int MAX_NAME_LENGTH = 200;
   private static final Pattern ESCAPE = Pattern.compile("\\\\[\\\\\"]");
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
+  private static final Pattern ENCODED_NAME = Pattern.compile("(?=.*=\\?)\"?([^\"\\\\]+)\"? <");
   private static final Pattern UNQUOTED_NAME = Pattern.compile("([^\"<>@]*+)<([^<>\\s]++)>?");
 
   /** Those that every mail server can carry, with quotes or Punycode where they need it. */
@@ -43,8 +44,16 @@ public record AddressHeader(RawMessage message, String name) {
     return single.matches()
         ? List.of(new Mailbox(shortName(single.group(1)), single.group(2)))
         : message.addresses(name).stream()
-            .map(it -> new Mailbox(shortName(it.getPersonal()), it.getAddress()))
+            .map(it -> new Mailbox(shortName(writtenName(it)), it.getAddress()))
             .toList();
+  }
+
+  /**
+   * Only {@code toString} has the encoded words, which {@code getPersonal} decodes too strictly.
+   */
+  private static @Nullable String writtenName(InternetAddress address) {
+    Matcher encoded = ENCODED_NAME.matcher(address.toString());
+    return encoded.lookingAt() ? encoded.group(1) : address.getPersonal();
   }
 
   public Optional<Mailbox> first() {

@@ -1,6 +1,8 @@
 package id.kabar.notification.provider.mime;
 
 import id.kabar.support.mime.RawMessage;
+import jakarta.mail.internet.MimeUtility;
+import java.io.UnsupportedEncodingException;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -15,7 +17,7 @@ public record JsonHeader(RawMessage message, String name) {
     ObjectNode all = JsonMapper.shared().createObjectNode();
     try {
       for (String value : message.values(name)) {
-        if (!(JsonMapper.shared().readTree(RawMessage.decoded(value)) instanceof ObjectNode one)) {
+        if (!(JsonMapper.shared().readTree(decoded(value)) instanceof ObjectNode one)) {
           return Optional.empty();
         }
         merge(one, all);
@@ -23,6 +25,15 @@ public record JsonHeader(RawMessage message, String name) {
       return Optional.of(all);
     } catch (JacksonException notJson) {
       return Optional.empty();
+    }
+  }
+
+  /** Strictly, so that an encoded word inside a JSON string stays text. */
+  private static String decoded(String value) {
+    try {
+      return MimeUtility.decodeText(value).replaceAll("\\p{Cc}+", " ");
+    } catch (UnsupportedEncodingException unknownCharset) {
+      return value;
     }
   }
 

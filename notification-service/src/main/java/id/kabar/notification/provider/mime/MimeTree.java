@@ -10,6 +10,7 @@ import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMultipart;
 import jakarta.mail.internet.MimePartDataSource;
+import jakarta.mail.internet.MimeUtility;
 import jakarta.mail.internet.ParseException;
 import jakarta.mail.util.SharedByteArrayInputStream;
 import java.io.InputStream;
@@ -78,14 +79,23 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
   /** The decoded name; empty if it is absent or malformed. */
   public String fileName() {
     try {
-      String name = requireNonNullElse(part.getFileName(), "");
-      // Jakarta Mail reads a name in raw UTF-8 as Latin-1.
-      String utf8 = new String(name.getBytes(ISO_8859_1), UTF_8);
-      return RawMessage.decoded(
-          new String(utf8.getBytes(UTF_8), ISO_8859_1).equals(name) ? utf8 : name);
+      return decoded(requireNonNullElse(part.getFileName(), ""));
     } catch (MessagingException malformed) {
       return "";
     }
+  }
+
+  /** The decoded id without angle brackets; empty if it is absent. */
+  public String contentId() throws MessagingException {
+    return decoded(MimeUtility.unfold(requireNonNullElse(part.getContentID(), "")))
+        .replaceAll("^<|>$", "");
+  }
+
+  /** Jakarta Mail reads a header in raw UTF-8 as Latin-1. */
+  private static String decoded(String value) {
+    String utf8 = new String(value.getBytes(ISO_8859_1), UTF_8);
+    return RawMessage.decoded(
+        new String(utf8.getBytes(UTF_8), ISO_8859_1).equals(value) ? utf8 : value);
   }
 
   /** Whether its writer meant it as a file, not as a body. */
@@ -144,6 +154,11 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
     MimeTree parse(MimeBodyPart part, int depth) throws MessagingException {
       if (depth > MAX_DEPTH) {
         throw new TooComplex(MAX_DEPTH + " levels of parts");
+      }
+      for (String name : List.of("Content-Type", "Content-Disposition")) {
+        if (part.getHeader(name, null) instanceof String value) {
+          part.setHeader(name, Parameters.repaired(value));
+        }
       }
       List<MimeTree> children = new ArrayList<>();
       var tree = new MimeTree(part, children);

@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MimeConverterTest {
 
@@ -99,6 +102,79 @@ class MimeConverterTest {
 
     assertThat(List.of(email.text(), email.html())).containsExactly("5 €", "<p>5");
     assertThat(email.attachments()).extracting(Attachment::name).containsExactly("café.zip");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          Content-Disposition: attachment; filename=Invoice 1042.pdf                 | Invoice 1042.pdf
+          Content-Disposition: attachment; filename=März.pdf ; size=1                | März.pdf
+          Content-Disposition: attachment; filename=Invoice (2).pdf                  | Invoice (2).pdf
+          Content-Disposition: attachment; filename==?utf-8?q?M=C3=A4rz.pdf?=        | März.pdf
+          Content-Disposition: attachment; filename="a; b=c d.pdf"; read-date=1 May  | a; b=c d.pdf
+          Content-Disposition: attachment; filename=a.pdf (a comment)                | a.pdf
+          Content-Disposition: attachment; filename*=shift_jis''%87%40.pdf           | ①.pdf
+          Content-Type: application/pdf; name=27" screen, black.pdf                  | 27" screen, black.pdf
+          """)
+  void readsAFileNameAsAMailClientDoes(String header, String name) {
+    assertThat(convert(multipart("mixed", "\nHalo", header + "\n\na")).attachments())
+        .extracting(Attachment::name)
+        .containsExactly(name);
+  }
+
+  @Test
+  void readsABoundaryWithoutQuotes() {
+    assertThat(
+            convert("Content-Type: multipart/mixed; boundary=-=_a\n\n---=_a\n\nHalo\n---=_a--")
+                .text())
+        .isEqualTo("Halo");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Shift_JIS, h0CHig==, ①㈱", "iso-2022-jp, GyRCLSEtahsoQg==, ①㈱", "latin1, gA==, €"})
+  void readsABodyInTheSupersetOfItsCharset(String charset, String base64, String text) {
+    String headers =
+        "Content-Transfer-Encoding: base64\nContent-Type: text/plain; charset=" + charset;
+
+    assertThat(convert(headers + "\n\n" + base64).text()).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "%s <a@example.com>",
+        "\"%s\" <a@example.com>",
+        "%s <a@example.com>, b@example.com"
+      })
+  void joinsASplitLetterInAName(String form) {
+    String header = "Reply-To: " + form.formatted("=?utf-8?q?Ren=C3?= =?utf-8?q?=A9?=");
+
+    assertThat(convert(header + "\n\nHalo").replyTo()).isEqualTo("René <a@example.com>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "<shop logo.gif>, shop logo.gif",
+    "<shop logo.gif>, shop%20logo.gif",
+    "<märz.gif>, m%C3%A4rz.gif",
+    "=?utf-8?q?=3Cm=C3=A4rz.gif=3E?=, märz.gif"
+  })
+  void showsAnImageWhoseIdIsInvalid(String id, String url) {
+    String html = "<img src=\"cid:%s\"><img src=\"cid:%s\">";
+    Email email =
+        convert(
+            multipart(
+                "related",
+                "Content-Type: text/html\n\n" + html.formatted(url, "shop logo.gif 2"),
+                "Content-Type: image/gif\nContent-ID: " + id + "\n\na",
+                "Content-Type: image/gif\nContent-ID: <shop logo.gif 2>\n\nb"));
+
+    List<String> ids = email.attachments().stream().map(Attachment::contentId).toList();
+    assertThat(ids).doesNotContainNull().doesNotHaveDuplicates();
+    assertThat(email.html()).isEqualTo(html.formatted(ids.toArray()));
   }
 
   @Test
