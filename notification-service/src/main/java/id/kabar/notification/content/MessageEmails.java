@@ -145,7 +145,8 @@ class MessageEmails {
         headers,
         List.of(),
         false,
-        bulk);
+        bulk,
+        RawMessage.EMPTY);
   }
 
   private static @Nullable String replyTo(Message.Fields message, Branding branding) {

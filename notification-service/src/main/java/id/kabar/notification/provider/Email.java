@@ -5,10 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import id.kabar.notification.provider.mime.AddressHeader;
+import id.kabar.notification.settings.Mailbox;
+import id.kabar.support.mime.RawMessage;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
@@ -23,6 +29,8 @@ import org.springframework.web.util.UriUtils;
  *     nor rewrite its links; not in the JSON, which a released plugin may post as it is
  * @param bulk whether it goes to a list of subscribers, so the provider must honor unsubscribes;
  *     not in the JSON either
+ * @param instructions the headers of a shop's message for which the provider {@linkplain
+ *     EmailProvider#hasFieldFor has fields}; null if Kabar wrote the email
  */
 public record Email(
     String from,
@@ -34,7 +42,8 @@ public record Email(
     @JsonInclude(Include.NON_EMPTY) Map<String, String> headers,
     @JsonInclude(Include.NON_EMPTY) List<Attachment> attachments,
     @JsonIgnore boolean confidential,
-    @JsonIgnore boolean bulk)
+    @JsonIgnore boolean bulk,
+    @JsonIgnore @Nullable RawMessage instructions)
     implements Outgoing {
 
   static final String ORIGINAL_TO = "X-Kabar-Original-To";
@@ -42,6 +51,20 @@ public record Email(
   public Email {
     headers = Collections.unmodifiableMap(new TreeMap<>(headers));
     attachments = List.copyOf(attachments);
+  }
+
+  public Email(
+      String from,
+      String to,
+      String subject,
+      String text,
+      String html,
+      @Nullable String replyTo,
+      Map<String, String> headers,
+      List<Attachment> attachments,
+      boolean confidential,
+      boolean bulk) {
+    this(from, to, subject, text, html, replyTo, headers, attachments, confidential, bulk, null);
   }
 
   public Email(
@@ -86,25 +109,52 @@ public record Email(
 
   /** Returns this email with the given attachments in place of its own. */
   public Email withAttachments(List<Attachment> files) {
-    return new Email(from, to, subject, text, html, replyTo, headers, files, confidential, bulk);
+    return new Email(
+        from, to, subject, text, html, replyTo, headers, files, confidential, bulk, instructions);
   }
 
   /** Returns this email with another HTML body. */
   public Email withHtml(String other) {
     return new Email(
-        from, to, subject, text, other, replyTo, headers, attachments, confidential, bulk);
+        from,
+        to,
+        subject,
+        text,
+        other,
+        replyTo,
+        headers,
+        attachments,
+        confidential,
+        bulk,
+        instructions);
   }
 
   /** Returns this email, marked as confidential or not. */
   public Email withConfidential(boolean value) {
-    return new Email(from, to, subject, text, html, replyTo, headers, attachments, value, bulk);
+    return new Email(
+        from, to, subject, text, html, replyTo, headers, attachments, value, bulk, instructions);
   }
 
   /** Returns this email with one more header, or with another value for it. */
   public Email withHeader(String name, String value) {
     Map<String, String> all = new TreeMap<>(headers);
     all.put(name, value);
-    return new Email(from, to, subject, text, html, replyTo, all, attachments, confidential, bulk);
+    return new Email(
+        from, to, subject, text, html, replyTo, all, attachments, confidential, bulk, instructions);
+  }
+
+  public RawMessage instructionsOrEmpty() {
+    return instructions == null ? RawMessage.EMPTY : instructions;
+  }
+
+  /** Each reply address once, for a provider that has a field for {@code Reply-To}. */
+  public List<Mailbox> replyAddresses() {
+    Map<String, Mailbox> all = new LinkedHashMap<>();
+    Stream.concat(
+            Stream.ofNullable(replyTo).map(Mailbox::parse),
+            new AddressHeader(instructionsOrEmpty(), "Reply-To").mailboxes().stream())
+        .forEach(it -> all.putIfAbsent(it.address().toLowerCase(Locale.ROOT), it));
+    return List.copyOf(all.values());
   }
 
   /** Whether the HTML shows one of the attachments by its content id. */
@@ -115,7 +165,17 @@ public record Email(
   /** Returns this email for another mailbox, with its recipient in an ASCII header. */
   Email redirectedTo(String mailbox) {
     return new Email(
-            from, mailbox, subject, text, html, replyTo, headers, attachments, confidential, bulk)
+            from,
+            mailbox,
+            subject,
+            text,
+            html,
+            replyTo,
+            headers,
+            attachments,
+            confidential,
+            bulk,
+            instructions)
         .withHeader(ORIGINAL_TO, inAscii(to));
   }
 

@@ -52,6 +52,14 @@ public interface EmailProvider {
     return false;
   }
 
+  /**
+   * Whether {@code send} turns this header of a MIME message into a field of its request. The
+   * header is then in {@link Email#instructions}, and not in {@link Email#headers}.
+   */
+  default boolean hasFieldFor(String header) {
+    return false;
+  }
+
   /** Whether repeated calls with the same key result in one email. */
   default boolean supportsIdempotencyKeys() {
     return false;

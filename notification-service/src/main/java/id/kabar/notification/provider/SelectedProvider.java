@@ -118,6 +118,10 @@ public final class SelectedProvider {
     return provider instanceof RawEmailProvider;
   }
 
+  public boolean hasFieldFor(String header) {
+    return provider.hasFieldFor(header);
+  }
+
   public boolean supportsAttachments() {
     return provider.supportsAttachments();
   }

@@ -183,7 +183,7 @@ class EmailSender {
               ? drafted
               : composer.compose(email.envelope(), email.form()).orElse(null);
       if (content instanceof RawEmail raw && !route.provider().supportsRawEmails()) {
-        content = MimeConverter.convert(raw);
+        content = MimeConverter.convert(raw, route.provider()::hasFieldFor);
       }
     } catch (RuntimeException e) {
       return notComposed(email, route, e);

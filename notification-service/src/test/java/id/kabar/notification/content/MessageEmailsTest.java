@@ -19,6 +19,7 @@ import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
+import id.kabar.support.mime.RawMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +59,11 @@ class MessageEmailsTest {
                 " {{>footer}}\r\n",
                 "<p>{{data.a}}",
                 "help@toko.example",
-                Map.of("References", "<a@b>", "Auto-Submitted", "auto-generated")));
+                Map.of("References", "<a@b>", "Auto-Submitted", "auto-generated"),
+                List.of(),
+                false,
+                false,
+                RawMessage.EMPTY));
   }
 
   @Test

@@ -108,6 +108,23 @@ class MimeMessagesTest {
     assertThat(sent.value("Reply-To")).isEqualTo(replyTo);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      # From                          | Reply-To          | X-Original-From
+      Ani <ani@example.com>           | help@toko.example | Ani <ani@example.com>
+      webmaster@localhost             | ''                | webmaster@localhost
+      josé@example.com, b@example.com | help@toko.example | josé@example.com, b@example.com
+      ani@example.com                 | ''                | ''
+      billing@toko.example            | help@toko.example | ''
+      """)
+  void replacedSenderIsKeptInSomeHeader(String from, String replyTo, String noted) {
+    assertThat(sent("From: " + from + "\nReply-To: " + replyTo + "\n").text("X-Original-From"))
+        .isEqualTo(noted);
+  }
+
   @Test
   void unusableAddressOfAVisitorCanStillBeRead() {
     assertThat(sent("From: josé@example.com\n").text("X-Original-From"))
@@ -151,7 +168,10 @@ class MimeMessagesTest {
         "X-PM-Metadata-KABAR_EVENT_ID: other"
       })
   void noHeaderAddsASenderARecipientOrAKey(String header) {
-    assertThat(GivenMime.text(sent(WRITTEN + "Reply-To: a@example.com\n" + header + "\n")))
+    assertThat(
+            GivenMime.text(
+                sent(WRITTEN + "Reply-To: a@example.com\n" + header + "\n")
+                    .without("X-Original-From")))
         .doesNotContain("other");
   }
 

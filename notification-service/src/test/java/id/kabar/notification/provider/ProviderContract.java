@@ -17,6 +17,7 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.sun.management.ThreadMXBean;
 import id.kabar.localstack.servers.Ports;
+import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -78,6 +79,9 @@ public abstract class ProviderContract {
               .http2PlainDisabled(true));
   protected ConfigurableApplicationContext context;
   protected EmailProvider provider;
+
+  /** Those of the latest {@link #requestFor}. */
+  protected List<String> warnings = List.of();
 
   /** The value of {@code email.provider}. */
   protected abstract String name();
@@ -436,6 +440,27 @@ public abstract class ProviderContract {
     for (String header : headers) {
       assertThat(ours.getHeader(header)).isNotNull().isEqualTo(theirs.getHeader(header));
     }
+  }
+
+  /** Sends a MIME message in the form that this provider gets. */
+  protected JsonNode requestFor(RawEmail email) {
+    var collected = new RenderWarnings();
+    collected.during(
+        () ->
+            provider instanceof RawEmailProvider raw
+                ? raw.sendRaw(KEY, email, Handover.NONE)
+                : provider.send(KEY, converted(email)));
+    warnings = collected.list();
+    return JsonMapper.shared().readTree(onlyRequest().getBody());
+  }
+
+  protected Email converted(RawEmail email) {
+    return MimeConverter.convert(email, provider::hasFieldFor);
+  }
+
+  /** The text has single quotes, and KEY for the event id. */
+  protected static JsonNode tree(String json) {
+    return JsonMapper.shared().readTree(json.replace('\'', '"').replace("KEY", KEY.toString()));
   }
 
   protected static String json(Object value) {

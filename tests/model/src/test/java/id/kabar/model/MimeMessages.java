@@ -17,7 +17,8 @@ final class MimeMessages {
 
   /** The headers that may differ from those written. */
   private static final List<String> ADAPTED =
-      List.of("From", "To", "Cc", "Bcc", "Date", "Message-ID", "X-Kabar-Event-Id");
+      List.of(
+          "From", "To", "Cc", "Bcc", "Date", "Message-ID", "X-Kabar-Event-Id", "X-Original-From");
 
   private MimeMessages() {}
 
@@ -50,6 +51,9 @@ final class MimeMessages {
       Date: Tue, 1 Dec 2026 10:00:00 +0700
       Message-ID: <%sid-%s@shop.example>
       Precedence: %s
+      X-Tag: receipt
+      X-Metadata-shop: 1
+      X-SMTPAPI: {"asm_group_id": 7}
       Content-Type: multipart/mixed; boundary=files
 
       --files
@@ -110,6 +114,7 @@ final class MimeMessages {
         text(sent.without(ADAPTED::contains)).equals(text(written.without(ADAPTED::contains)))
             && Stream.of("Message-ID", "Date")
                 .allMatch(name -> sent.values(name).equals(written.values(name)) != resent)
+            && sent.values("X-Original-From").equals(written.values("From"))
             && message.key().toString().equals(sent.value("X-Kabar-Event-Id")),
         () -> report + " arrived as " + text(sent));
     boolean bulk =

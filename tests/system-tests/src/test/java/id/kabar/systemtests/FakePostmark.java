@@ -47,6 +47,9 @@ final class FakePostmark implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
     server.createContext("/email", this::send);
     server.createContext("/messages/outbound", this::search);
+    server.createContext(
+        "/message-streams",
+        it -> respond(it, Map.of("MessageStreams", List.of(Map.of("ID", "outbound")))));
     server.start(); // with one thread, which numbers the emails
   }
 

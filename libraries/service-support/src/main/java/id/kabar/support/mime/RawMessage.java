@@ -10,6 +10,8 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.io.UnsupportedEncodingException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -31,6 +33,8 @@ public final class RawMessage {
 
   /** Names the envelope recipient of the request in a stored email. No recipient sees it. */
   public static final String ENVELOPE_TO = "X-Kabar-Envelope-To";
+
+  public static final RawMessage EMPTY = new RawMessage(List.of(), new byte[0], 0);
 
   private static final Pattern NAME = Pattern.compile("([!-9;-~]+)[ \\t]*:");
   private static final Pattern SIGNED_HEADERS = Pattern.compile("(?:^|;)h=([^;]*)");
@@ -194,6 +198,15 @@ public final class RawMessage {
         : NOT_IN_A_LINE.matcher(EncodedWords.decode(value)).replaceAll(" ").strip();
   }
 
+  /** The text in ASCII on one line, with encoded words if it needs them. */
+  public static String encoded(String text) {
+    try {
+      return MimeUtility.encodeText(CONTROLS.matcher(text).replaceAll(" "), "UTF-8", null);
+    } catch (UnsupportedEncodingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /**
    * The addresses of a header, with the members in place of a group. They are not validated, and a
    * header that cannot be parsed, or has many hundreds of names, has none.
@@ -223,13 +236,31 @@ public final class RawMessage {
 
   /** Replaces every header of this name by one, at the place of the first or else at the end. */
   public RawMessage with(String name, String value) {
-    String folded = MimeUtility.fold(name.length() + 2, CONTROLS.matcher(value).replaceAll(" "));
-    String lines = new String((name + ": " + folded + CRLF).getBytes(UTF_8), ISO_8859_1);
+    return withAll(name, List.of(value));
+  }
+
+  /** The same, with one header for each value. */
+  public RawMessage withAll(String name, List<String> values) {
     long place = headers.stream().takeWhile(it -> !it.name.equalsIgnoreCase(name)).count();
     List<Header> edited = new ArrayList<>(headers);
     edited.removeIf(it -> it.name.equalsIgnoreCase(name));
-    edited.add((int) place, new Header(name, lines));
+    edited.addAll((int) place, values.stream().map(value -> header(name, value)).toList());
     return edited(edited.stream(), Stream.of(name));
+  }
+
+  private static Header header(String name, String value) {
+    String folded = MimeUtility.fold(name.length() + 2, CONTROLS.matcher(value).replaceAll(" "));
+    return new Header(name, new String((name + ": " + folded + CRLF).getBytes(UTF_8), ISO_8859_1));
+  }
+
+  /** Only the headers whose names match, without the body. */
+  public RawMessage only(Predicate<String> name) {
+    return new RawMessage(
+        headers.stream().filter(it -> name.test(it.name)).toList(), new byte[0], 0);
+  }
+
+  public boolean hasDkimSignature() {
+    return value("DKIM-Signature") != null;
   }
 
   public RawMessage without(String name) {

@@ -14,9 +14,7 @@ import id.kabar.notification.provider.mime.AddressHeader;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.support.mime.RawMessage;
 import id.kabar.support.mime.References;
-import jakarta.mail.internet.MimeUtility;
-import java.io.UncheckedIOException;
-import java.io.UnsupportedEncodingException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,9 +41,14 @@ public final class MimeConverter {
   private static final Predicate<String> ONLY_OVER_SMTP =
       Pattern.compile("(?i)sender|x-smtpapi|x-mailgun-variables").asMatchPredicate();
 
+  /** They may be all that names a visitor. */
+  private static final Comparator<String> ORIGINALS_FIRST =
+      Comparator.comparing(name -> !name.startsWith(MimeSender.ORIGINAL));
+
   private static final Pattern CID_URL = Pattern.compile("(?i)cid:[^\\s\"<>]{1,300}");
 
   private static final int MAX_CID_URLS = 2000;
+  private static final int MAX_REPLY_ADDRESSES = 50;
   private static final int MAX_HEADERS = 50;
   private static final int MAX_HEADER_LENGTH = 996;
   private static final int MAX_SUBJECT_LENGTH = 500;
@@ -55,12 +58,18 @@ public final class MimeConverter {
 
   private MimeConverter() {}
 
+  /** As below, for a provider without fields for headers. */
+  public static Email convert(RawEmail raw) {
+    return convert(raw, _ -> false);
+  }
+
   /**
    * Converts a message for its recipient.
    *
+   * @param hasFieldFor selects the headers that the provider gets as instructions
    * @throws NotConvertible if it is encrypted, malformed or too complex
    */
-  public static Email convert(RawEmail raw) {
+  public static Email convert(RawEmail raw, Predicate<String> hasFieldFor) {
     var bodies = new MimeBodies(raw.message());
     String text = bodies.text;
     if (text.isBlank()) {
@@ -76,10 +85,7 @@ public final class MimeConverter {
         .anyMatch(it -> !it.hasSameAddress(Mailbox.ofAddress(raw.to())))) {
       RenderWarnings.add("it does not show the others in To and Cc; only SMTP and SES can");
     }
-    if (raw.message().addresses("Reply-To").size() > 1) {
-      RenderWarnings.add("it has only the first address of its Reply-To");
-    }
-    Email email = email(raw, text, bodies.html);
+    Email email = email(raw, text, bodies.html, hasFieldFor);
     // One pass over the HTML, instead of one for each file.
     Email urls =
         email.withHtml(
@@ -103,7 +109,11 @@ public final class MimeConverter {
           yield new RenderWarnings()
               .during(() -> convert(raw)); // the warnings concern the recipient's email
         } catch (NotConvertible e) {
-          yield email(raw, "This message cannot be shown, because " + e.getMessage() + ".", "")
+          yield email(
+                  raw,
+                  "This message cannot be shown, because " + e.getMessage() + ".",
+                  "",
+                  _ -> false)
               .withAttachments(
                   List.of(
                       new Attachment("message.eml", "message/rfc822", raw.message().toBytes())));
@@ -112,7 +122,12 @@ public final class MimeConverter {
     };
   }
 
-  private static Email email(RawEmail raw, String text, String html) {
+  private static Email email(
+      RawEmail raw, String text, String html, Predicate<String> hasFieldFor) {
+    RawMessage message =
+        MimeSender.withReplyAddresses(
+            hasFieldFor.test("Reply-To") ? MAX_REPLY_ADDRESSES : 1,
+            raw.confidential() ? raw.message().without(TRACKING) : raw.message());
     return new Email(
         raw.from(),
         raw.to(),
@@ -120,10 +135,11 @@ public final class MimeConverter {
         text,
         html.isBlank() ? DerivedBodies.htmlOf(text, false) : html,
         raw.replyTo(),
-        headers(raw),
+        headers(message.without(RESERVED.or(hasFieldFor)), raw.confidential()),
         List.of(),
         raw.confidential(),
-        raw.bulk());
+        raw.bulk(),
+        message.only(hasFieldFor));
   }
 
   private static String subject(RawEmail raw) {
@@ -139,17 +155,15 @@ public final class MimeConverter {
     return text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length);
   }
 
-  private static Map<String, String> headers(RawEmail raw) {
-    RawMessage message =
-        raw.message().without(raw.confidential() ? RESERVED.or(TRACKING) : RESERVED);
+  private static Map<String, String> headers(RawMessage message, boolean confidential) {
     Map<String, String> kept = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     kept.put("Message-ID", message.text("Message-ID"));
     List<String> names = message.without("Message-ID").names();
     if (names.size() > MAX_HEADERS) {
       RenderWarnings.add("its headers after the first " + MAX_HEADERS + " were dropped");
     }
-    for (String name : names.stream().limit(MAX_HEADERS).toList()) {
-      String value = inAscii(message.values(name).getFirst());
+    for (String name : names.stream().sorted(ORIGINALS_FIRST).limit(MAX_HEADERS).toList()) {
+      String value = RawMessage.encoded(message.values(name).getFirst());
       if (name.equalsIgnoreCase("References")) {
         value = References.shortened(value, MAX_HEADER_LENGTH - name.length());
       }
@@ -158,20 +172,12 @@ public final class MimeConverter {
           || name.length() + value.length() > MAX_HEADER_LENGTH) {
         RenderWarnings.add(
             "a header "
-                + (raw.confidential() || name.length() > 76 ? "" : name + " ")
+                + (confidential || name.length() > 76 ? "" : name + " ")
                 + "was dropped: it is repeated, too long or only for SMTP");
       } else if (!value.isEmpty()) {
         kept.put(name, value);
       }
     }
     return kept;
-  }
-
-  static String inAscii(String value) {
-    try {
-      return MimeUtility.encodeText(value.replaceAll("\\p{Cc}+", " "), "UTF-8", null);
-    } catch (UnsupportedEncodingException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -24,7 +24,7 @@ public record MimeSender(
 
   private static final String FROM = "From";
   private static final String REPLY_TO = "Reply-To";
-  private static final String ORIGINAL = "X-Original-";
+  static final String ORIGINAL = "X-Original-";
   private static final int MAX_NOTED_LENGTH = 500;
 
   public RawMessage applyTo(RawMessage message, SenderForm form) {
@@ -51,6 +51,9 @@ public record MimeSender(
       if (replyTo.isEmpty()) {
         replyTo = authors.stream().filter(author -> author.domain().contains(".")).toList();
       }
+      if (!replyTo.containsAll(authors) && !from.hasUnusableAddress()) { // or else it is noted
+        result = set(result, ORIGINAL + FROM, authors);
+      }
     }
     var sender = new AddressHeader(result, "Sender");
     return set(sender.set(sender.first().filter(mayStay).stream().toList()), REPLY_TO, replyTo);
@@ -66,6 +69,17 @@ public record MimeSender(
         Stream.ofNullable(brandReplyTo).map(Mailbox::parse).toList());
   }
 
+  /** For an API that takes only so many. A visitor's address often follows the shop's default. */
+  static RawMessage withReplyAddresses(int limit, RawMessage message) {
+    List<Mailbox> all = new AddressHeader(message, REPLY_TO).mailboxes();
+    if (all.size() <= limit) {
+      return message;
+    }
+    RenderWarnings.add(
+        "the provider takes only " + limit + " of its reply addresses; see X-Original-Reply-To");
+    return set(set(message, ORIGINAL + REPLY_TO, all), REPLY_TO, all.subList(0, limit));
+  }
+
   private static RawMessage notingUnusable(String header, RawMessage message) {
     if (!new AddressHeader(message, header).hasUnusableAddress()) {
       return message;
@@ -78,7 +92,7 @@ public record MimeSender(
             + header);
     return message.with(
         ORIGINAL + header,
-        MimeConverter.inAscii(StringUtils.truncate(message.text(header), MAX_NOTED_LENGTH)));
+        RawMessage.encoded(StringUtils.truncate(message.text(header), MAX_NOTED_LENGTH)));
   }
 
   private static RawMessage set(RawMessage message, String header, List<Mailbox> mailboxes) {

@@ -6,11 +6,14 @@ import java.io.UnsupportedEncodingException;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A vendor's header whose value is a JSON object, such as {@code X-SMTPAPI}. */
 public record JsonHeader(RawMessage message, String name) {
+
+  private static final int MAX_STRING_LENGTH = 900;
 
   /** The values of all headers of this name, merged; nothing if one is not an object. */
   public Optional<ObjectNode> read() {
@@ -37,14 +40,27 @@ public record JsonHeader(RawMessage message, String name) {
     }
   }
 
-  /** Writes ASCII, with spaces at which a long value can be folded. */
+  public ObjectNode readOrEmpty() {
+    return read().orElseGet(JsonMapper.shared()::createObjectNode);
+  }
+
   public RawMessage set(ObjectNode value) {
-    String json =
-        JsonMapper.shared()
-            .writerWithDefaultPrettyPrinter()
-            .with(JsonWriteFeature.ESCAPE_NON_ASCII)
-            .writeValueAsString(value);
-    return message.with(name, json.replaceAll("\\R *", " "));
+    return message.with(name, inAscii(value));
+  }
+
+  /** Whether a string fits a line of a header, even if it has no space at which to fold it. */
+  public static boolean fitsALine(String text) {
+    return inAscii(text).length() <= MAX_STRING_LENGTH;
+  }
+
+  /** With spaces at which it can be folded, and with nothing that looks like an encoded word. */
+  static String inAscii(Object value) {
+    return JsonMapper.shared()
+        .writerWithDefaultPrettyPrinter()
+        .with(JsonWriteFeature.ESCAPE_NON_ASCII)
+        .writeValueAsString(value)
+        .replaceAll("\\R *", " ")
+        .replace("=?", "=\\u003F");
   }
 
   /** Adds the values of a JSON object, which take precedence. */
@@ -53,6 +69,24 @@ public record JsonHeader(RawMessage message, String name) {
         .filter(own -> !own.isEmpty())
         .map(own -> set(merge((ObjectNode) JsonMapper.shared().readTree(json), own)))
         .orElseGet(() -> message.with(name, json));
+  }
+
+  /**
+   * Adds the message's {@link Tags#metadata} to the object at this pointer, as far as it fits that
+   * size.
+   */
+  public RawMessage addMetadata(String pointer, int maxBytes) {
+    ObjectNode value = readOrEmpty();
+    ObjectNode target = value.withObject(pointer, JsonNode.OverwriteMode.ALL, false);
+    var metadata =
+        Tags.of(message)
+            .metadataWithin(
+                Tags.MAX_METADATA,
+                maxBytes - inAscii(target).length(),
+                JsonHeader::fitsALine,
+                JsonHeader::fitsALine);
+    metadata.forEach((key, text) -> target.putIfAbsent(key, target.stringNode(text)));
+    return metadata.isEmpty() ? message : set(value);
   }
 
   private static ObjectNode merge(ObjectNode source, ObjectNode target) {

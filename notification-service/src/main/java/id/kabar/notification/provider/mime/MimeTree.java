@@ -13,10 +13,12 @@ import jakarta.mail.internet.MimePartDataSource;
 import jakarta.mail.internet.MimeUtility;
 import jakarta.mail.internet.ParseException;
 import jakarta.mail.util.SharedByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * A part of a message with its nested parts, parsed by Jakarta Mail within limits that bound time
  * and memory.
  *
+ * @param start the offset of its headers in the message
  * @param children empty unless it is a multipart
  */
-public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
+public record MimeTree(MimeBodyPart part, int start, List<MimeTree> children) {
 
   private static final int MAX_DEPTH = 20;
   private static final int MAX_PARTS = 200;
@@ -41,7 +44,7 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
 
   /** Parses a message with CRLF line ends. The parts share the array. */
   public static MimeTree parse(byte[] message) throws MessagingException {
-    return new Parser().parse(new MimeBodyPart(new Slice(message, 0, message.length)), 0);
+    return new Parser().parse(new MimeBodyPart(new Slice(message, 0, message.length)), 0, 0);
   }
 
   /** The names of a message's files; none if it cannot be parsed. */
@@ -104,6 +107,11 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
         || firstWord(part.getHeader("Content-Disposition", null)).equals("attachment");
   }
 
+  /** Its decoded content with a character per byte, so that the charset does not matter. */
+  public String contentAsLatin1() throws MessagingException, IOException {
+    return new String(part.getInputStream().readAllBytes(), ISO_8859_1);
+  }
+
   /** Its content before decoding. */
   public Slice encodedContent() throws MessagingException {
     return (Slice) part.getRawInputStream();
@@ -136,6 +144,10 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
       return new Slice(buf, first + (int) from, to == -1 ? count : first + (int) to);
     }
 
+    boolean isAscii() {
+      return IntStream.range(first, count).allMatch(i -> buf[i] >= 0);
+    }
+
     private int bytesBeforeEmptyLine() {
       int i = first;
       while (i < count && !(buf[i] == '\r' && (i == first || buf[i - 1] == '\n'))) {
@@ -151,7 +163,7 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
     private int parts;
     private int headerBytes;
 
-    MimeTree parse(MimeBodyPart part, int depth) throws MessagingException {
+    MimeTree parse(MimeBodyPart part, int start, int depth) throws MessagingException {
       if (depth > MAX_DEPTH) {
         throw new TooComplex(MAX_DEPTH + " levels of parts");
       }
@@ -161,21 +173,23 @@ public record MimeTree(MimeBodyPart part, List<MimeTree> children) {
         }
       }
       List<MimeTree> children = new ArrayList<>();
-      var tree = new MimeTree(part, children);
+      var tree = new MimeTree(part, start, children);
       // Browsers upload ZIP files as multipart/x-zip.
       if (tree.type().startsWith("multipart/")
           && (tree.parameter("boundary") != null || !tree.isFile())) {
+        List<Integer> starts = new ArrayList<>();
         var multipart =
             new MimeMultipart(new MimePartDataSource(withoutEncoding(part))) {
               @Override
               protected MimeBodyPart createMimeBodyPart(InputStream bytes)
                   throws MessagingException {
                 count((Slice) bytes);
+                starts.add(((Slice) bytes).start());
                 return super.createMimeBodyPart(bytes);
               }
             };
         for (int i = 0; i < multipart.getCount(); i++) {
-          children.add(parse((MimeBodyPart) multipart.getBodyPart(i), depth + 1));
+          children.add(parse((MimeBodyPart) multipart.getBodyPart(i), starts.get(i), depth + 1));
         }
       }
       return tree;

@@ -13,8 +13,8 @@ import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
 import id.kabar.notification.provider.RequiredSetting;
+import id.kabar.notification.provider.mime.Tags;
 import id.kabar.notification.settings.Mailbox;
-import id.kabar.support.mime.RawMessage;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -23,6 +23,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.http.HttpHeaders;
@@ -37,7 +39,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class PostmarkProvider implements HttpEmailProvider {
 
   private static final Set<String> STREAM_ERRORS = Set.of("1235", "1236");
-  private static final String METADATA = "x-pm-metadata-";
+  private static final Set<String> LINK_TRACKING =
+      Set.of("None", "HtmlAndText", "HtmlOnly", "TextOnly");
 
   private final HttpApi api;
   private final URI url;
@@ -79,11 +82,16 @@ final class PostmarkProvider implements HttpEmailProvider {
             .put("HtmlBody", email.html())
             .put("MessageStream", stream);
     if (email.replyTo() != null) {
-      request.put("ReplyTo", Mailbox.parse(email.replyTo()).quoted());
+      request.put(
+          "ReplyTo",
+          email.replyAddresses().stream().map(Mailbox::quoted).collect(Collectors.joining(",")));
     }
     (email.headers().containsKey("Message-ID") ? email.withHeader("X-PM-KeepID", "true") : email)
         .headers()
         .forEach((name, value) -> addHeader(request, name, value));
+    Tags tags = PostmarkTags.of(email.instructionsOrEmpty());
+    tags.tags().forEach(tag -> request.put("Tag", tag));
+    tags.metadata().forEach(request.withObjectProperty("Metadata")::put);
     request.withObjectProperty("Metadata").put(DeliveryReport.METADATA_KEY, key.toString());
     if (email.confidential()) {
       request.put("TrackLinks", "None").put("TrackOpens", false);
@@ -107,14 +115,19 @@ final class PostmarkProvider implements HttpEmailProvider {
   private static void addHeader(ObjectNode request, String name, String value) {
     switch (name.toLowerCase(Locale.ROOT)) {
       case "x-pm-message-stream" -> request.put("MessageStream", value);
-      case "x-pm-tag" -> request.put("Tag", RawMessage.decoded(value));
-      case String other when other.startsWith(METADATA) ->
-          request
-              .withObjectProperty("Metadata")
-              .put(name.substring(METADATA.length()), RawMessage.decoded(value));
+      case "x-pm-trackopens" -> request.put("TrackOpens", Boolean.parseBoolean(value));
+      case String it when it.equals("x-pm-tracklinks") && LINK_TRACKING.contains(value) ->
+          request.put("TrackLinks", value);
       default ->
           request.withArrayProperty("Headers").addObject().put("Name", name).put("Value", value);
     }
+  }
+
+  @Override
+  public boolean hasFieldFor(String header) {
+    return header.equalsIgnoreCase("Reply-To")
+        || Tags.HEADERS.test(header)
+        || PostmarkTags.HEADERS.test(header);
   }
 
   @Override
@@ -150,16 +163,35 @@ final class PostmarkProvider implements HttpEmailProvider {
     return true;
   }
 
-  /** Compares the metadata again: a search that ignored the filter must not count as evidence. */
+  /**
+   * A search covers one stream. The message that may have named another can be erased or expired by
+   * now, so this tries each of the server's streams, which are at most ten.
+   */
   @Override
   public Optional<String> findMessageId(UUID key) {
+    return find(key, stream)
+        .or(() -> otherStreams().flatMap(other -> find(key, other).stream()).findFirst());
+  }
+
+  private Stream<String> otherStreams() {
+    return get("/message-streams")
+        .json()
+        .path("MessageStreams")
+        .valueStream()
+        .filter(it -> !it.path("MessageStreamType").asString("").equals("Inbound"))
+        .map(it -> it.path("ID").asString(""))
+        .filter(id -> !id.equals(stream));
+  }
+
+  /** Compares the metadata again: a search that ignored the filter must not count as evidence. */
+  private Optional<String> find(UUID key, String inStream) {
     String filter = "metadata_" + DeliveryReport.METADATA_KEY + "=" + key;
     ApiResponse found =
         get(
             "/messages/outbound?count=1&offset=0&"
                 + filter
                 + "&messagestream="
-                + URLEncoder.encode(stream, UTF_8));
+                + URLEncoder.encode(inStream, UTF_8));
     return found.field("/Messages/0/Metadata/" + DeliveryReport.METADATA_KEY).equals(key.toString())
         ? Optional.of(found.messageId("/Messages/0/MessageID"))
         : Optional.empty();

@@ -11,10 +11,15 @@ import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
 import id.kabar.notification.provider.RequiredSetting;
+import id.kabar.notification.provider.mime.Tags;
 import id.kabar.notification.settings.Mailbox;
 import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Lazy;
@@ -31,6 +36,9 @@ final class ResendProvider implements HttpEmailProvider {
   /** Resend reports a malformed key or sender as a validation error, like a malformed recipient. */
   private static final Pattern ACCOUNT_ERROR =
       Pattern.compile("(?i)API key|`(from|reply_to)`|domain is not verified");
+
+  private static final int MAX_METADATA = 48;
+  private static final Predicate<String> WORD = Tags.matching("[\\w-]{1,256}");
 
   private final HttpApi api;
   private final URI url;
@@ -67,17 +75,21 @@ final class ResendProvider implements HttpEmailProvider {
     ObjectNode request = JsonMapper.shared().createObjectNode();
     request.put("from", Mailbox.parse(email.from()).quoted()).putArray("to").add(email.to());
     request.put("subject", email.subject()).put("text", email.text()).put("html", email.html());
-    if (email.replyTo() != null) {
-      request.put("reply_to", Mailbox.parse(email.replyTo()).quoted());
+    List<String> replyTo = email.replyAddresses().stream().map(Mailbox::quoted).toList();
+    if (!replyTo.isEmpty()) {
+      request.putPOJO("reply_to", replyTo.size() == 1 ? replyTo.getFirst() : replyTo);
     }
     email
         .headers()
         .forEach((name, value) -> request.withObjectProperty("headers").put(name, value));
-    request
-        .putArray("tags")
-        .addObject()
-        .put("name", DeliveryReport.METADATA_KEY)
-        .put("value", key.toString());
+    tags(key, Tags.of(email.instructionsOrEmpty()))
+        .forEach(
+            (name, value) ->
+                request
+                    .withArrayProperty("tags")
+                    .addObject()
+                    .put("name", name)
+                    .put("value", value));
     for (Attachment file : email.attachments()) {
       ObjectNode attachment =
           request.withArrayProperty("attachments").addObject().put("filename", file.name());
@@ -92,6 +104,14 @@ final class ResendProvider implements HttpEmailProvider {
     return request;
   }
 
+  /** Each needs a name of its own. Symfony's transport names a tag after its header. */
+  private static Map<String, String> tags(UUID key, Tags own) {
+    Map<String, String> tags = new LinkedHashMap<>(own.metadataWithin(MAX_METADATA, WORD, WORD));
+    own.tagsWithin(1, WORD).forEach(tag -> tags.put(Tags.TAG, tag));
+    tags.put(DeliveryReport.METADATA_KEY, key.toString());
+    return tags;
+  }
+
   /**
    * Resend is reported to accept and then drop an email if the two differ. Without a media type it
    * derives one from the extension.
@@ -100,6 +120,11 @@ final class ResendProvider implements HttpEmailProvider {
     return MediaTypeFactory.getMediaType(file.name())
         .filter(type -> type.toString().equalsIgnoreCase(file.baseType()))
         .isPresent();
+  }
+
+  @Override
+  public boolean hasFieldFor(String header) {
+    return header.equalsIgnoreCase("Reply-To") || Tags.HEADERS.test(header);
   }
 
   @Override

@@ -14,12 +14,14 @@ import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
 import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.provider.mime.Tags;
 import id.kabar.notification.settings.Mailbox;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.http.HttpHeaders;
@@ -65,27 +67,39 @@ final class SendGridProvider implements HttpEmailProvider {
     ObjectNode request = JsonMapper.shared().createObjectNode().put("subject", email.subject());
     ObjectNode personalization = request.putArray("personalizations").addObject();
     personalization.putArray("to").addObject().put("email", email.to());
-    personalization.putObject("custom_args").put(DeliveryReport.METADATA_KEY, key.toString());
-    request.set("from", mailbox(email.from()));
-    if (email.replyTo() != null) {
-      request.set("reply_to", mailbox(email.replyTo()));
+    SendGridOptions.addTo(request, email.instructionsOrEmpty());
+    personalization
+        .withObjectProperty("custom_args")
+        .put(DeliveryReport.METADATA_KEY, key.toString());
+    request.set("from", mailbox(Mailbox.parse(email.from())));
+    var replyTo = email.replyAddresses().stream().map(SendGridProvider::mailbox).toList();
+    if (replyTo.size() == 1) {
+      request.set("reply_to", replyTo.getFirst());
+    } else if (replyTo.size() > 1) {
+      request.putArray("reply_to_list").addAll(replyTo);
     }
-    if (!email.bulk()) {
-      // A customer who left the shop's newsletter still gets the emails about an order.
+    if (SendGridUnsubscribes.mayBypass(email)) {
       request
-          .putObject("mail_settings")
+          .withObjectProperty("mail_settings")
           .putObject("bypass_unsubscribe_management")
           .put("enable", true);
     }
     if (email.confidential()) {
-      ObjectNode tracking = request.putObject("tracking_settings");
+      ObjectNode tracking = request.withObjectProperty("tracking_settings");
       tracking.putObject("click_tracking").put("enable", false).put("enable_text", false);
       tracking.putObject("open_tracking").put("enable", false);
       tracking.putObject("ganalytics").put("enable", false); // adds parameters to links
     }
     var content = request.putArray("content"); // SendGrid requires this order
     content.addObject().put("type", "text/plain").put("value", email.text());
-    content.addObject().put("type", "text/html").put("value", email.html());
+    content
+        .addObject()
+        .put("type", "text/html")
+        .put(
+            "value",
+            request.has("asm")
+                ? SendGridUnsubscribes.withPlaceholders(email.html())
+                : email.html());
     email
         .headers()
         .forEach((name, value) -> request.withObjectProperty("headers").put(name, value));
@@ -106,10 +120,16 @@ final class SendGridProvider implements HttpEmailProvider {
     return request;
   }
 
-  private static ObjectNode mailbox(String text) {
-    Mailbox mailbox = Mailbox.parse(text);
+  private static ObjectNode mailbox(Mailbox mailbox) {
     ObjectNode node = JsonMapper.shared().createObjectNode().put("email", mailbox.address());
     return mailbox.name().isEmpty() ? node : node.put("name", mailbox.name());
+  }
+
+  @Override
+  public boolean hasFieldFor(String header) {
+    return header.equalsIgnoreCase("Reply-To")
+        || Tags.HEADERS.test(header)
+        || header.equalsIgnoreCase(SendGridOptions.HEADER);
   }
 
   @Override
@@ -166,7 +186,7 @@ final class SendGridProvider implements HttpEmailProvider {
   }
 
   private static @Nullable FailureKind hint(String field, String message) {
-    if (field.startsWith("personalizations.0.to") || field.startsWith("attachments")) {
+    if (Stream.of("personalizations.0.to", "attachments", "asm").anyMatch(field::startsWith)) {
       return FailureKind.RECIPIENT;
     }
     if (field.startsWith("from") || field.startsWith("reply_to")) {

@@ -16,6 +16,8 @@ import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.provider.mime.Tags;
+import id.kabar.notification.provider.mime.TextParts;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.support.mime.RawMessage;
 import java.net.URI;
@@ -84,13 +86,23 @@ final class SesProvider implements HttpEmailProvider, RawEmailProvider {
                 () -> request(key, email, SesLinks.untracked(message)),
                 handover)
             : submit(request(key, email, message), handover);
-    if (configurationSet == null
-        && message.value(SesHeaders.CONFIGURATION_SET) != null
-        && errorName(response).equals("NotFoundException")) {
-      // The missing configuration set is this message's own.
+    if (!response.isSuccessful() && lacksOwnResource(message, response)) {
       throw new EmailNotSent(notSent(response).report().withHint(FailureKind.RECIPIENT));
     }
     return messageId(response);
+  }
+
+  /**
+   * Whether the configuration set or the list that SES cannot use is one that the message names.
+   */
+  private boolean lacksOwnResource(RawMessage message, ApiResponse response) {
+    String text = notSent(response).report().text().toLowerCase(Locale.ROOT);
+    boolean ownSet =
+        configurationSet == null && message.value(SesHeaders.CONFIGURATION_SET) != null;
+    boolean ownList = message.value(SesHeaders.LIST) != null;
+    return errorName(response).equals("NotFoundException")
+        ? ownSet || (ownList && !text.contains("configuration set"))
+        : isAccessDenied(response) && text.contains(":contact-list/");
   }
 
   private static String messageId(ApiResponse response) {
@@ -149,10 +161,15 @@ final class SesProvider implements HttpEmailProvider, RawEmailProvider {
     ObjectNode request = withoutContent(email, SesHeaders.tags(message, key));
     RawMessage sent =
         configurationSet == null ? message : message.without(SesHeaders.CONFIGURATION_SET);
+    SesHeaders.addList(message, request);
+    sent =
+        Tags.hide(
+            Tags.METADATA_HEADERS.or(SesHeaders.LIST::equalsIgnoreCase),
+            sent.without(SesHeaders.TAGS));
     request
         .putObject("Content")
         .putObject("Raw")
-        .put("Data", sent.without(SesHeaders.TAGS).toBytes());
+        .put("Data", TextParts.inSevenBits(sent).toBytes()); // tracking garbles 8-bit text
     return request;
   }
 

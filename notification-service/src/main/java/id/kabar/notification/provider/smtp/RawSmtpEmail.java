@@ -2,6 +2,7 @@ package id.kabar.notification.provider.smtp;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.notification.provider.mime.TextParts;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.support.mime.RawMessage;
 import java.io.IOException;
@@ -30,6 +31,11 @@ final class RawSmtpEmail extends SmtpEmail {
   @Override
   boolean hasAsciiBody() {
     return message.hasAsciiBody();
+  }
+
+  @Override
+  SmtpEmail inSevenBits() {
+    return new RawSmtpEmail(from, to, TextParts.inSevenBits(message));
   }
 
   @Override

@@ -80,7 +80,8 @@ final class SmtpConnection extends SMTPTransport {
   }
 
   /** Returns the server's reply to the final dot, or throws {@link EmailNotSent}. */
-  String submit(SmtpEmail email, Handover beforeFinalDot) {
+  String submit(SmtpEmail written, Handover beforeFinalDot) {
+    SmtpEmail email = supportsExtension("8BITMIME") ? written : written.inSevenBits();
     needsUtf8 = email.senderNeedsUtf8() || email.recipientNeedsUtf8();
     if (needsUtf8 && !supportsExtension("SMTPUTF8")) {
       throw new EmailNotSent(utf8Unsupported(email));

@@ -29,6 +29,11 @@ abstract class SmtpEmail extends SMTPMessage {
     return true;
   }
 
+  /** For a server without 8BITMIME. */
+  SmtpEmail inSevenBits() {
+    return this;
+  }
+
   String senderAddress() {
     return from.address();
   }

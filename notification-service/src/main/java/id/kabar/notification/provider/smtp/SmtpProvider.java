@@ -15,6 +15,7 @@ import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.provider.mime.AddressHeader;
+import id.kabar.notification.provider.mime.TextParts;
 import id.kabar.notification.provider.ses.SesHeaders;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
@@ -260,10 +261,13 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
     if (!Objects.requireNonNullElse(settings.envelopeOnly(), vendor.deliversToEnvelopeOnly())) {
       message = AddressHeader.onlyFor(email.to(), message);
     }
+    if (email.confidential()) {
+      message = vendor.untracked(message);
+    }
     return new RawSmtpEmail(
         email.envelopeFrom(),
         Mailbox.ofAddress(email.to()),
-        email.confidential() ? vendor.untracked(message) : message);
+        vendor == SmtpVendor.SES ? TextParts.inSevenBits(message) : message);
   }
 
   /** Whether the email was certainly not accepted, and a new session may accept it. */

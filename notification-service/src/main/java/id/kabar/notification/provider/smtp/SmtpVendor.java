@@ -6,9 +6,14 @@ import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.mime.JsonHeader;
+import id.kabar.notification.provider.mime.Tags;
+import id.kabar.notification.provider.postmark.PostmarkTags;
+import id.kabar.notification.provider.sendgrid.SendGridOptions;
+import id.kabar.notification.provider.sendgrid.SendGridUnsubscribes;
 import id.kabar.notification.provider.ses.SesHeaders;
 import id.kabar.notification.provider.ses.SesLinks;
 import id.kabar.support.mime.RawMessage;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +31,8 @@ enum SmtpVendor {
   NONE(".*");
 
   private static final String KEY = "kabar_event_id";
+  private static final String MAILGUN_VARIABLES = "X-Mailgun-Variables";
+  private static final String MAILGUN_TAG = "X-Mailgun-Tag";
 
   /**
    * Reaches customers who left the shop's newsletter. It also bypasses the lists of bounces and
@@ -72,20 +79,21 @@ enum SmtpVendor {
       case SENDGRID -> {
         String filters =
             Stream.of(
-                    email.bulk() ? "" : SENDGRID_BYPASS,
+                    SendGridUnsubscribes.mayBypass(email) ? SENDGRID_BYPASS : "",
                     email.confidential() ? SENDGRID_UNTRACKED : "")
                 .filter(it -> !it.isEmpty())
                 .collect(joining(","));
-        yield Map.of("X-SMTPAPI", "{\"unique_args\":" + json + ",\"filters\":{" + filters + "}}");
+        yield Map.of(
+            SendGridOptions.HEADER, "{\"unique_args\":" + json + ",\"filters\":{" + filters + "}}");
       }
-      case MAILGUN -> Map.of("X-Mailgun-Variables", json);
+      case MAILGUN -> Map.of(MAILGUN_VARIABLES, json);
       case NONE -> Map.of();
     };
   }
 
   /** Merges {@link #metadata} with the values that the message has in the same header. */
   RawMessage withMetadata(UUID eventId, RawEmail email) {
-    RawMessage message = email.message();
+    RawMessage message = withTags(email.message());
     for (var header : metadata(eventId, email).entrySet()) {
       String name = header.getKey();
       message =
@@ -93,7 +101,7 @@ enum SmtpVendor {
             case SES ->
                 message.with(
                     name,
-                    SesHeaders.tags(message, eventId).entrySet().stream()
+                    SesHeaders.tags(email.message(), eventId).entrySet().stream()
                         .map(tag -> tag.getKey() + "=" + tag.getValue())
                         .collect(joining(", ")));
             case SENDGRID, MAILGUN -> new JsonHeader(message, name).add(header.getValue());
@@ -101,6 +109,31 @@ enum SmtpVendor {
           };
     }
     return this == POSTMARK ? message.with("X-PM-KeepID", "true") : message;
+  }
+
+  /**
+   * Moves {@link Tags} to the vendor's headers. SES takes only the metadata, beside the event id.
+   */
+  private RawMessage withTags(RawMessage message) {
+    return switch (this) {
+      case SES -> Tags.hide(Tags.METADATA_HEADERS, message);
+      case POSTMARK -> Tags.hide(Tags.HEADERS, PostmarkTags.inHeaders(message));
+      case SENDGRID -> Tags.hide(Tags.HEADERS, SendGridOptions.inHeader(message));
+      case MAILGUN -> Tags.hide(Tags.HEADERS, withMailgunsTags(message));
+      case NONE -> message;
+    };
+  }
+
+  /** Mailgun takes three tags, and its reports have the first 4 KB of the variables. */
+  private static RawMessage withMailgunsTags(RawMessage message) {
+    List<String> own = message.values(MAILGUN_TAG);
+    List<String> added =
+        Tags.of(message).tagsWithin(Math.max(0, 3 - own.size()), Tags.matching("[ -~]{1,128}"));
+    RawMessage tagged =
+        added.isEmpty()
+            ? message
+            : message.withAll(MAILGUN_TAG, Stream.concat(own.stream(), added.stream()).toList());
+    return new JsonHeader(tagged, MAILGUN_VARIABLES).addMetadata("", 3_900);
   }
 
   /** Switches tracking off as far as the vendor allows; for SendGrid, {@link #metadata} does. */

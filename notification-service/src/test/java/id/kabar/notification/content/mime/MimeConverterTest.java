@@ -55,7 +55,11 @@ class MimeConverterTest {
                 "zł",
                 "<a href=é><img src=cid:logo>",
                 null,
-                Map.of("List-Id", "<a.toko.example>", "Message-ID", "<1@app>")));
+                Map.of("List-Id", "<a.toko.example>", "Message-ID", "<1@app>"),
+                List.of(),
+                false,
+                false,
+                RawMessage.EMPTY));
     assertThat(email.attachments())
         .extracting(Attachment::name, Attachment::contentId, it -> new String(it.content(), UTF_8))
         .containsExactly(tuple("part.png", "logo", "abc"), tuple("café.txt", null, "terms"));

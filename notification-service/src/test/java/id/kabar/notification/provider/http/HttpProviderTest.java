@@ -18,6 +18,7 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.sending.failure.FailureClassifier;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class HttpProviderTest extends ProviderContract {
 
@@ -211,5 +213,20 @@ class HttpProviderTest extends ProviderContract {
           .join()
           .report();
     }
+  }
+
+  @Test
+  void getsTagsAndFurtherReplyAddressesAsHeaders() {
+    String headers =
+        "X-Tag: receipt\nReply-To: a@example.com, b@example.com\n" + "X-A: 1\n".repeat(50);
+
+    JsonNode request = requestFor(GivenMime.email(headers + "\nHalo"));
+
+    assertThat(request.propertyNames())
+        .containsExactly("from", "to", "subject", "text", "html", "replyTo", "headers");
+    assertThat(request.path("replyTo").asString()).isEqualTo("a@example.com");
+    assertThat(request.at("/headers/X-Tag").asString()).isEqualTo("receipt");
+    assertThat(request.at("/headers/X-Original-Reply-To").asString(""))
+        .isEqualTo("a@example.com, b@example.com");
   }
 }

@@ -7,17 +7,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.postmarkapp.postmark.Postmark;
 import com.postmarkapp.postmark.client.ApiClient;
 import com.postmarkapp.postmark.client.Parameters;
 import com.postmarkapp.postmark.client.data.model.message.Message;
-import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.GivenMime;
+import id.kabar.notification.provider.MailLibraries;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
@@ -25,12 +26,14 @@ import id.kabar.notification.sending.failure.FailureClassifier;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.test.util.ReflectionTestUtils;
+import tools.jackson.databind.JsonNode;
 
 class PostmarkProviderTest extends ProviderContract {
 
@@ -97,7 +100,7 @@ class PostmarkProviderTest extends ProviderContract {
   @Test
   void messageChoosesItsStreamAndAMissingOneConcernsOnlyThatMessage() {
     var email =
-        MimeConverter.convert(
+        converted(
             GivenMime.email(
                 "X-PM-Message-Stream: news\nX-PM-Tag: sale\nX-PM-Metadata-Shop: 1\n\nNews"));
     respond(422, "{\"ErrorCode\":1235,\"Message\":\"No such stream\"}");
@@ -111,6 +114,72 @@ class PostmarkProviderTest extends ProviderContract {
             "\"Tag\":\"sale\"",
             "\"Metadata\":{\"Shop\":\"1\",\"kabar_event_id\"",
             "X-PM-KeepID");
+  }
+
+  @Test
+  @Tag("slow")
+  void hasTheFieldsOfSymfonysTransport() {
+    var symfony = MailLibraries.symfony("postmark");
+    symfony.request().withObject("/Metadata").put("kabar_event_id", KEY.toString());
+
+    JsonNode request = requestFor(symfony.email());
+
+    for (String field : List.of("Tag", "Metadata", "ReplyTo")) {
+      assertThat(request.path(field)).isEqualTo(symfony.request().required(field));
+    }
+    assertThat(request.toString()).doesNotContain("X-Tag", "X-Metadata");
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void dropsOnlyTheTagsAndMetadataThatDoNotFit() {
+    String headers =
+        "X-Tag: b\nX-PM-Tag: a\nX-Metadata-%s: 1\nX-PM-Metadata-long: %s\nX-PM-Metadata-A: 1\n"
+                .formatted("n".repeat(21), "v".repeat(81))
+            + "abcdefghij".replaceAll(".", "X-Metadata-$0: 2\n");
+
+    JsonNode request = requestFor(GivenMime.email(headers + "\nHalo"));
+
+    assertThat(request.path("Tag").asString()).isEqualTo("a");
+    assertThat(request.path("Metadata").propertyNames())
+        .containsExactly("A", "b", "c", "d", "e", "f", "g", "h", "i", "kabar_event_id");
+    assertThat(warnings).hasSize(2).allMatch(it -> it.contains("dropped"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, HtmlOnly", "true, None"})
+  void messageChoosesItsTrackingUnlessItIsPrivate(boolean confidential, String links) {
+    JsonNode request =
+        requestFor(
+            GivenMime.email(
+                "X-PM-TrackOpens: true\nX-PM-TrackLinks: HtmlOnly\n\nHalo", confidential, false));
+
+    assertThat(request.path("TrackLinks").asString("")).isEqualTo(links);
+    assertThat(request.path("TrackOpens").booleanValue()).isEqualTo(!confidential);
+  }
+
+  @Test
+  void findsAMessageInItsOwnStream() throws Exception {
+    respond(200, "{\"Messages\":[]}");
+    JsonNode streams =
+        tree(
+            """
+        {'MessageStreams': [{'ID': 'outbound', 'MessageStreamType': 'Transactional'},
+          {'ID': 'inbound', 'MessageStreamType': 'Inbound'}, {'ID': 'news', 'MessageStreamType': 'Broadcasts'}]}
+        """);
+    JsonNode found =
+        tree("{'Messages': [{'MessageID': 'm-2', 'Metadata': {'kabar_event_id': 'KEY'}}]}");
+    server.stubFor(
+        WireMock.get(WireMock.urlPathMatching("/message-streams/?"))
+            .willReturn(okJson(json(streams))));
+    server.stubFor(
+        WireMock.get(WireMock.urlMatching(".*&messagestream=news"))
+            .willReturn(okJson(json(found))));
+
+    assertThat(provider.findMessageId(KEY)).contains("m-2");
+
+    assertThat(server.getAllServeEvents()).as("outbound, the list and news").hasSize(3);
+    assertThat(library().getMessageStreams().getMessageStreams()[2].getId()).isEqualTo("news");
   }
 
   @Test

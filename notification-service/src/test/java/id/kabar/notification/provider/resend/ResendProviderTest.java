@@ -15,6 +15,7 @@ import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.GivenMessages;
+import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
@@ -25,6 +26,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class ResendProviderTest extends ProviderContract {
 
@@ -185,5 +187,21 @@ class ResendProviderTest extends ProviderContract {
     assertReport(read(body, headers), kind, detail);
     assertThatThrownBy(() -> read(body + " ", headers)).isInstanceOf(WebhookNotAuthentic.class);
     assertThatThrownBy(() -> read(body, Map.of())).isInstanceOf(WebhookNotAuthentic.class);
+  }
+
+  @Test
+  void getsTheTagsThatFitAndAllReplyAddresses() {
+    JsonNode request =
+        requestFor(
+            GivenMime.email(
+                "X-Tag: receipt\nX-Metadata-order: 1042\nX-Metadata-to: a@b\nReply-To: a@example.com, b@example.com\n\nHalo"));
+
+    assertThat(request.findValuesAsString("name"))
+        .containsExactly("order", "X-Tag", "kabar_event_id");
+    assertThat(request.findValuesAsString("value"))
+        .containsExactly("1042", "receipt", KEY.toString());
+    assertThat(request.path("reply_to")).isEqualTo(tree("['a@example.com', 'b@example.com']"));
+    assertThat(request.path("headers").propertyNames()).containsExactly("Message-ID");
+    assertThat(warnings).singleElement().asString().contains("metadata").doesNotContain("a@b");
   }
 }

@@ -13,6 +13,7 @@ import com.sendgrid.SendGrid;
 import com.sendgrid.helpers.eventwebhook.EventWebhook;
 import com.sendgrid.helpers.eventwebhook.EventWebhookHeader;
 import com.sendgrid.helpers.mail.Mail;
+import com.sendgrid.helpers.mail.objects.ASM;
 import com.sendgrid.helpers.mail.objects.Attachments;
 import com.sendgrid.helpers.mail.objects.ClickTrackingSetting;
 import com.sendgrid.helpers.mail.objects.Content;
@@ -21,11 +22,13 @@ import com.sendgrid.helpers.mail.objects.GoogleAnalyticsSetting;
 import com.sendgrid.helpers.mail.objects.MailSettings;
 import com.sendgrid.helpers.mail.objects.OpenTrackingSetting;
 import com.sendgrid.helpers.mail.objects.Setting;
+import com.sendgrid.helpers.mail.objects.SubscriptionTrackingSetting;
 import com.sendgrid.helpers.mail.objects.TrackingSettings;
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.GivenMime;
+import id.kabar.notification.provider.MailLibraries;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
@@ -45,10 +48,13 @@ import java.util.List;
 import java.util.Map;
 import okhttp3.tls.HeldCertificate;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class SendGridProviderTest extends ProviderContract {
 
@@ -165,6 +171,7 @@ class SendGridProviderTest extends ProviderContract {
     "400, personalizations.0.to.0.email, Does not contain a valid address., RECIPIENT",
     "400, from.email, Does not contain a valid address., ACCOUNT",
     "400, attachments.0.content, Is required., RECIPIENT",
+    "400, asm.group_id, The group is unknown., RECIPIENT",
     "400, subject, The subject is required., REJECTED",
     "401, '', Maximum credits exceeded, QUOTA",
     "401, '', The provided authorization grant is invalid, ACCOUNT",
@@ -183,6 +190,144 @@ class SendGridProviderTest extends ProviderContract {
     provider.send(KEY, MimeConverter.convert(GivenMime.email("\nNews", false, true)));
 
     assertThat(onlyRequest().getBodyAsString()).contains("News").doesNotContain("bypass");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      # X-SMTPAPI                                                             | text | mail_settings
+      {"asm_group_id": "7"}                                                   | a    |
+      {"asm_group_id": "news"}                                                | a    |
+      {"filters": {"subscriptiontrack": {"settings": {"enable": "1"}}}}       | a    |
+      {}                                         | <%asm_global_unsubscribe_url%>    |
+      {}                                         | [Unsubscribe_Preferences]         |
+      {}                                         | [Unsubscribe](https://a.example)  | {"bypass_unsubscribe_management":{"enable":true}}
+      {"asm_group_id": null, "category": "a"}                                 | a    | {"bypass_unsubscribe_management":{"enable":true}}
+      {"filters": {"subscriptiontrack": {"settings": {"enable": 0}}}}         | a    | {"bypass_unsubscribe_management":{"enable":true}}
+      {"filters": {"bypass_list_management": {"settings": {"enable": 0}}}}    | a    | {"bypass_list_management":{"enable":false}}
+      {"filters": {"bypass_bounce_management": {"settings": {"enable": 1}}, "bypass_list_management": {"settings": {"enable": 0}}}} | a | {"bypass_bounce_management":{"enable":true}}
+      {"filters": {"bypass_bounce_management": {"settings": {"enable": 0}}, "bypass_list_management": {"settings": {"enable": 1}}}} | a | {"bypass_list_management":{"enable":true}}
+      """)
+  void addsNoBypassToAMessageThatManagesItsUnsubscribes(
+      String options, String text, String settings) {
+    JsonNode request = requestFor(GivenMime.email("X-SMTPAPI: " + options + "\n\n" + text));
+
+    assertThat(request.get("mail_settings")).isEqualTo(settings == null ? null : tree(settings));
+  }
+
+  @Test
+  void emailFromATemplateKeepsItsBypass() {
+    assertThat(post(EMAIL.withHtml("[unsubscribe]")).getBodyAsString())
+        .contains("bypass_unsubscribe");
+  }
+
+  @Test
+  void optionsBecomeTheFieldsOfSendGridsLibrary() throws IOException {
+    var group = new ASM();
+    group.setGroupId(7);
+    group.setGroupsToDisplay(new int[] {7, 8});
+    var subscription = new SubscriptionTrackingSetting();
+    subscription.setEnable(true);
+    subscription.setHtml("<% Leave %>");
+    subscription.setText("Leave: <% %>");
+    subscription.setSubstitutionTag("[leave]");
+    var mail = new Mail();
+    mail.setASM(group);
+    mail.setIpPoolId("news");
+    mail.addCategory("sale");
+    mail.setTrackingSettings(withoutTracking());
+    mail.getTrackingSettings().setSubscriptionTrackingSetting(subscription);
+
+    JsonNode request =
+        requestFor(
+            GivenMime.email(
+                """
+        X-SMTPAPI: {"asm_group_id": 7, "asm_groups_to_display": [7, "8"], "ip_pool": "news", "category": "sale",
+         "unique_args": {"order": 1042, "kabar_event_id": "x"}, "filters": {"clicktrack": {"settings": {"enable": 1}},
+         "subscriptiontrack": {"settings": {"enable": 1, "text/html": "<% Leave %>", "text/plain": "Leave: <% %>", "replace": "[leave]"}}}}
+
+        Halo
+        """,
+                true, false));
+
+    assertThat(request.properties()).containsAll(tree(mail.build()).properties());
+    assertThat(request.at("/personalizations/0/custom_args"))
+        .isEqualTo(tree("{'order': '1042', 'kabar_event_id': 'KEY'}"));
+    assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'send_at': 1}",
+        "{'asm_group_id': 0}",
+        "{'ip_pool': 'a'}",
+        "{'category': [{}]}",
+        "{'filters': {'templates': {}}}"
+      })
+  void dropsAnOptionThatItCannotPassOn(String options) {
+    JsonNode request =
+        requestFor(GivenMime.email("X-SMTPAPI: " + tree(options) + "\n\nHalo", false, true));
+
+    assertThat(warnings).singleElement().asString().contains("dropped");
+    assertThat(request).isEqualTo(requestFor(GivenMime.email("\nHalo", false, true)));
+  }
+
+  @Test
+  void keepsTagsMetadataAndReplyAddressesWithinTheLimits() {
+    String headers =
+        "aabcdefghijk".replaceAll(".", "X-Tag: $0\n")
+            + "ab".replaceAll(".", "X-Metadata-$0: " + "v".repeat(5_000) + "\n")
+            + "X-Metadata-c: 1\nReply-To: a@example.com, A@example.com, B <b@example.com>\n";
+
+    JsonNode request = requestFor(GivenMime.email(headers + "\nHalo"));
+
+    assertThat(request.path("categories")).hasSize(10).doesNotHaveDuplicates();
+    assertThat(request.at("/personalizations/0/custom_args").propertyNames())
+        .containsExactly("a", "c", "kabar_event_id");
+    assertThat(request.has("reply_to")).isFalse();
+    assertThat(request.path("reply_to_list"))
+        .isEqualTo(tree("[{'email': 'a@example.com'}, {'email': 'b@example.com', 'name': 'B'}]"));
+    assertThat(warnings).hasSize(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void hasTheFieldsOfSymfonysTransport() {
+    var symfony = MailLibraries.symfony("sendgrid");
+    String arguments = "/personalizations/0/custom_args";
+    symfony.request().withObject(arguments).put("kabar_event_id", KEY.toString());
+
+    JsonNode request = requestFor(symfony.email());
+
+    for (String field : List.of("/categories", arguments)) {
+      assertThat(request.at(field)).isEqualTo(symfony.request().requiredAt(field));
+    }
+    assertThat(request.path("headers").propertyNames()).containsExactly("Message-ID");
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  void getsDjangosGroupAndItsPlaceholderInBothBodies() {
+    JsonNode request = requestFor(MailLibraries.django("group"));
+
+    assertThat(request.path("asm")).isEqualTo(tree("{'group_id': 7}"));
+    assertThat(request.has("mail_settings")).isFalse();
+    assertThat(request.findValuesAsString("value"))
+        .hasSize(2)
+        .allMatch(body -> body.contains("<%asm_group_unsubscribe_raw_url%>"));
+  }
+
+  @Test
+  @Tag("slow")
+  void showsDjangosImageWithASpaceInItsId() {
+    JsonNode request = requestFor(MailLibraries.django("logo"));
+
+    assertThat(request.at("/content/1/value").asString())
+        .contains("\"cid:" + request.requiredAt("/attachments/0/content_id").asString() + '"');
   }
 
   @Test

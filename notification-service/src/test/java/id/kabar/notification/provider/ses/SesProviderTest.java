@@ -2,6 +2,7 @@ package id.kabar.notification.provider.ses;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.jsonResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -20,10 +21,13 @@ import id.kabar.notification.provider.GivenMessages;
 import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
+import id.kabar.notification.provider.MailLibraries;
 import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.ProviderContract;
+import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.notification.sending.failure.FailureClassifier;
+import id.kabar.support.mime.RawMessage;
 import id.kabar.testservers.ExternalProgram;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
@@ -63,6 +67,7 @@ import software.amazon.awssdk.services.sesv2.model.FeatureStatus;
 import software.amazon.awssdk.services.sesv2.model.Message;
 import software.amazon.awssdk.services.sesv2.model.MessageHeader;
 import software.amazon.awssdk.services.sesv2.model.MessageTag;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class SesProviderTest extends ProviderContract {
@@ -149,7 +154,8 @@ class SesProviderTest extends ProviderContract {
 
   @Test
   void makesTheSameRawRequestAsTheAwsSdk() {
-    String written = "To: budi@example.com\n\ncafé";
+    String written =
+        "To: budi@example.com\nContent-Transfer-Encoding: quoted-printable\n\ncaf=C3=A9";
     try (SesV2Client sdk = sdk()) {
       SdkBytes data = SdkBytes.fromByteArray(GivenMime.email(written).message().toBytes());
       sdk.sendEmail(
@@ -158,6 +164,7 @@ class SesProviderTest extends ProviderContract {
                   .fromEmailAddress("billing@toko.example")
                   .destination(to -> to.toAddresses("ani@example.com"))
                   .content(content -> content.raw(raw -> raw.data(data)))
+                  .listManagementOptions(list -> list.contactListName("news").topicName("tea"))
                   .emailTags(
                       MessageTag.builder().name("a").value("1").build(),
                       MessageTag.builder().name("kabar_event_id").value(KEY.toString()).build())
@@ -167,7 +174,9 @@ class SesProviderTest extends ProviderContract {
     ((RawEmailProvider) provider)
         .sendRaw(
             KEY,
-            GivenMime.email("X-SES-MESSAGE-TAGS: a=1\nX-SES-CONFIGURATION-SET: own\n" + written),
+            GivenMime.email(
+                "X-SES-MESSAGE-TAGS: a=1\nX-SES-CONFIGURATION-SET: own\nX-SES-LIST-MANAGEMENT-OPTIONS: news; topic=tea\n"
+                    + written),
             Handover.NONE);
 
     var bodies =
@@ -175,6 +184,76 @@ class SesProviderTest extends ProviderContract {
             .map(it -> JsonMapper.shared().readTree(it.getRequest().getBody()))
             .toList();
     assertThat(bodies).hasSize(2).containsOnly(bodies.getLast());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      news                               | {"ContactListName": "news"}
+      contactListName=news;topicName=tea | {"ContactListName": "news", "TopicName": "tea"}
+      ; topic=tea                        |
+      """)
+  void readsTheListOfAMessage(String header, String options) {
+    JsonNode request =
+        requestFor(GivenMime.email("X-SES-LIST-MANAGEMENT-OPTIONS: " + header + "\n\nHalo"));
+
+    assertThat(request.get("ListManagementOptions"))
+        .isEqualTo(options == null ? null : tree(options));
+    assertThat(warnings).hasSize(options == null ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "404, NotFoundException, List with name: news does not exist., RECIPIENT",
+    "404, NotFoundException, Configuration set <kabar> does not exist., ACCOUNT",
+    "403, AccessDeniedException, Not authorized on resource arn:aws:ses:eu-west-1:1:contact-list/news, RECIPIENT",
+    "403, AccessDeniedException, Not authorized on resource arn:aws:ses:eu-west-1:1:identity/toko.example, ACCOUNT"
+  })
+  void unusableListConcernsOnlyItsMessage(int status, String name, String text, FailureKind kind) {
+    respond(status, json(Map.of("__type", name, "message", text)));
+
+    assertThatThrownBy(
+            () -> requestFor(GivenMime.email("X-SES-LIST-MANAGEMENT-OPTIONS: news\n\nHalo")))
+        .isInstanceOfSatisfying(
+            EmailNotSent.class, it -> assertThat(it.report().hint()).isEqualTo(kind));
+  }
+
+  @Test
+  @Tag("slow")
+  void hasTheTagsOfSymfonysTransport() {
+    var symfony = MailLibraries.symfony("ses");
+    symfony
+        .request()
+        .withArray("/EmailTags")
+        .add(tree("{'Name': 'kabar_event_id', 'Value': 'KEY'}"));
+
+    JsonNode request = requestFor(symfony.email());
+
+    assertThat(request.path("EmailTags")).hasSize(3).isEqualTo(symfony.request().path("EmailTags"));
+    assertThat(request.at("/Content/Raw/Data").binaryValue())
+        .asString(UTF_8)
+        .contains("X-Tag")
+        .doesNotContain("X-Metadata");
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  void getsDjangosTextAsQuotedPrintable() {
+    RawEmail email = MailLibraries.django("logo");
+    String written = GivenMime.text(email.message());
+
+    byte[] sent = requestFor(email).at("/Content/Raw/Data").binaryValue();
+
+    assertThat(written).contains("8bit", "Grüße, 12 €");
+    assertThat(GivenMime.text(RawMessage.parse(sent)))
+        .isEqualTo(
+            written
+                .replace("8bit", "quoted-printable")
+                .replace("src=", "src=3D")
+                .replace("Grüße, 12 €", "Gr=C3=BC=C3=9Fe, 12 =E2=82=AC"));
   }
 
   private SesV2Client sdk() {

@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.smtp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.provider.GivenMime;
@@ -7,6 +8,7 @@ import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.support.mime.RawMessage;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -93,6 +95,88 @@ class RawSmtpTest {
     assertThat(options.at("/filters/clicktrack/settings/enable").intValue()).isZero();
     assertThat(options.path("unique_args").propertyNames()).containsExactly("a", "kabar_event_id");
     assertThat(options.path("category").asString()).isEqualTo("café");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "X-SMTPAPI: {\"asm_group_id\": 7}\n\nHalo",
+        "X-SMTPAPI: {\"filters\": {\"bypass_list_management\": {\"settings\": {\"enable\": 0}}}}\n\nHalo",
+        "Content-Transfer-Encoding: quoted-printable\n\n<%asm_group_unsub=\nscribe_raw_url%>"
+      })
+  void addsNoBypassToAMessageThatManagesItsUnsubscribes(String written) {
+    RawMessage sent = send(GivenMime.email(written), "email.smtp.vendor=sendgrid");
+
+    var options = JsonMapper.shared().readTree(sent.value("X-SMTPAPI"));
+    assertThat(options.at("/filters/bypass_list_management/settings/enable").asInt(0)).isZero();
+    assertThat(options.has("asm_group_id")).isEqualTo(written.contains("asm_group_id"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ses      | X-Tag: a; X-Tag: b; X-SES-MESSAGE-TAGS: id=1, kabar_event_id=KEY
+      postmark | X-PM-Tag: a; X-PM-Metadata-id: 1; X-PM-Metadata-in: Köln; X-PM-Metadata-kabar_event_id: KEY; X-PM-KeepID: true
+      mailgun  | X-Mailgun-Tag: a; X-Mailgun-Tag: b; X-Mailgun-Variables: { "id" : "1", "in" : "K\\u00F6ln", "kabar_event_id" : "KEY" }
+      sendgrid | X-SMTPAPI: { "category" : [ "a", "b" ], "unique_args" : { "id" : "1", "in" : "K\\u00F6ln", "kabar_event_id" : "KEY" }, "filters" : { } }
+      none     | X-Tag: a; X-Tag: b; X-Metadata-id: 1; X-Metadata-in: Köln; X-Metadata-long: LONG
+      """)
+  void tagsAndMetadataBecomeTheVendorsHeaders(String vendor, String expected) {
+    String tooLong = "v".repeat(980);
+    String written =
+        "X-Tag: a\nX-Tag: b\nX-Metadata-id: 1\nX-Metadata-in: =?utf-8?q?K=C3=B6ln?=\nX-Metadata-long: "
+            + tooLong;
+
+    RawMessage sent =
+        send(GivenMime.email(written + "\n" + SHARED, false, true), "email.smtp.vendor=" + vendor);
+
+    assertThat(GivenMime.text(sent)).isASCII();
+    assertThat(GivenMime.text(sent).replace("\n ", " ").lines().filter(it -> it.startsWith("X-")))
+        .map(RawMessage::decoded)
+        .containsExactly(
+            expected.replace("KEY", key.toString()).replace("LONG", tooLong).split("; "));
+  }
+
+  @Test
+  void metadataCannotAddAnOption() {
+    String text = "a =?utf-8?q?=22},=22to=22:{=22a=22:=22?= b";
+    String encoded = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+
+    RawMessage sent =
+        send(
+            GivenMime.email("X-Metadata-name: =?utf-8?b?" + encoded + "?=\n" + SHARED),
+            "email.smtp.vendor=sendgrid");
+
+    assertThat(
+            JsonMapper.shared()
+                .readTree(sent.text("X-SMTPAPI"))
+                .at("/unique_args/name")
+                .asString(""))
+        .isEqualTo(text);
+  }
+
+  @Test
+  void signedMessageKeepsTheTagsThatItsSignatureCovers() {
+    RawMessage sent =
+        send(
+            GivenMime.email("DKIM-Signature: h=x-tag\nX-Tag: a\n" + SHARED),
+            "email.smtp.vendor=postmark");
+
+    assertThat(sent.names()).contains("DKIM-Signature", "X-Tag", "X-PM-Tag");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ses, 8BITMIME", "none, PIPELINING"})
+  void encodesTextWhereEightBitsAreUnsafe(String vendor, String extension) {
+    server.to("EHLO", "250-hello\r\n250 " + extension);
+
+    RawMessage sent = send(GivenMime.email("\ncafé"), "email.smtp.vendor=" + vendor);
+
+    assertThat(server.lines()).contains("MAIL FROM:<no-reply@toko.example>", "caf=C3=A9");
+    assertThat(sent.values("Content-Transfer-Encoding")).containsExactly("quoted-printable");
+    assertThat(sent.values("MIME-Version")).containsExactly("1.0");
   }
 
   private RawMessage send(RawEmail email, String... settings) {
