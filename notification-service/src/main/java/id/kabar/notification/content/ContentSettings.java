@@ -26,9 +26,10 @@ record ContentSettings(
    * @param name Name of the shop. Defaults to the display name in {@code email.from}.
    * @param logoUrl Public URL of a PNG or JPEG logo, shown 40 pixels high in place of the name.
    * @param color Brand color in hexadecimal notation; the leading # is optional.
-   * @param supportEmail Address at which customers can contact the shop, shown in the footer.
-   * @param legalFooter Text at the end of every email, such as the company and its registration
-   *     number.
+   * @param supportEmail Address at which customers can contact the shop, shown in the footer. It
+   *     does not apply to a MIME message.
+   * @param legalFooter Text at the end of every email from a template, such as the company and its
+   *     registration number.
    */
   record Shop(
       @Nullable String name,
