@@ -114,6 +114,18 @@ class QueuePlansIT {
   }
 
   @Test
+  void countOfLateEmailsReadsFewBuffersPerRow() {
+    Runnable count = () -> store.inbox.overdueFor(Duration.ofMinutes(1), false);
+    planOnEmptyTables(count);
+    fill(2_000);
+    store.run("update inbox set since = now() - interval '1 hour'");
+    store.run(
+        "update dead_letter set cause = 'PROVIDER_UNAVAILABLE', first_failed_at = now() - interval '1 hour' where event_id < '1fffffff-0000-0000-0000-000000000000'");
+
+    assertReadsAtMost(20_000, count);
+  }
+
+  @Test
   void claimSkipsTheOtherLaneWithoutReadingItsRows() {
     planOnEmptyTables(() -> store.claims.claim(upTo(BATCH)));
     fill(20_000, Lane.LARGE);
