@@ -5,6 +5,7 @@ create table kabar_outbox (
   type         text,     -- order, payment, cancellation, refund, shipment, correction or email
   payload      longtext, -- JSON as text, so that an invalid report cannot fail the transaction
   created_at   datetime(6) not null default (utc_timestamp(6)),
+  reference_digest varchar(64), -- optional: a mailer package finds its emails by it, and Kabar ignores it
   -- Kabar writes the other columns.
   status       varchar(7) not null default 'waiting' check (status in ('waiting', 'done', 'failed')),
   error        text,
@@ -16,5 +17,6 @@ create table kabar_outbox (
   outcome      text,     -- sent, failed, discarded, erased or attention, then the event id, and for attention a reason
   index kabar_outbox_due (status, due_ms, id),
   index kabar_outbox_order (status, order_number),
+  index kabar_outbox_reference (reference_digest),
   index kabar_outbox_correction (status, type(10))
 ) engine = InnoDB default character set utf8mb4 collate utf8mb4_bin;

@@ -5,6 +5,7 @@ create table kabar_outbox (
   type         text, -- order, payment, cancellation, refund, shipment, correction or email
   payload      text, -- JSON as text, so that an invalid report cannot fail the transaction
   created_at   timestamptz not null default clock_timestamp(),
+  reference_digest varchar(64), -- optional: a mailer package finds its emails by it, and Kabar ignores it
   -- Kabar writes the other columns.
   status       text not null default 'waiting' check (status in ('waiting', 'done', 'failed')),
   error        text,
@@ -19,3 +20,4 @@ create table kabar_outbox (
 create index kabar_outbox_due on kabar_outbox (status, due_ms, id);
 create index kabar_outbox_order on kabar_outbox (order_number) where status = 'waiting' and order_number is not null;
 create index kabar_outbox_correction on kabar_outbox (status) where status <> 'done' and lower(type) like '%correction%';
+create index kabar_outbox_reference on kabar_outbox (reference_digest) where reference_digest is not null;

@@ -126,8 +126,10 @@ class WooCommerceExampleIT {
   }
 
   @Test
-  void createsTheDocumentedTable() {
+  void createsTheDocumentedTableWithoutTheMailerPackagesColumn() throws IOException {
+    String documented = Files.readString(Path.of("../examples/sql/mysql.sql"));
+
     assertThat(EXAMPLE.resolve("kabar-emails/mysql.sql"))
-        .hasSameTextualContentAs(Path.of("../examples/sql/mysql.sql"));
+        .hasContent(documented.replaceAll(".*reference_digest.*\n", ""));
   }
 }

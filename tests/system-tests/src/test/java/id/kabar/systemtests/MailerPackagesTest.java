@@ -34,9 +34,12 @@ class MailerPackagesTest {
     "php/sql/mysql.sql, examples/sql/mysql.sql"
   })
   void createsTheDocumentedTable(String copy, String original) throws IOException {
+    // A released migration runs the copy, so a later migration adds reference_digest.
+    String released = read(original).replaceAll(".*reference_digest.*", "");
+
     assertThat(read("integrations/" + copy).replaceAll("--.*", ""))
         .as(copy)
-        .isEqualToNormalizingWhitespace(read(original).replaceAll("--.*", ""));
+        .isEqualToNormalizingWhitespace(released.replaceAll("--.*", ""));
   }
 
   private static List<String> find(String file, String pattern) throws IOException {
