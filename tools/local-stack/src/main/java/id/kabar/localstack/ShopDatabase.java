@@ -111,7 +111,8 @@ public record ShopDatabase(String url, String password) {
 
   /** Creates what is missing, so that the data folder of an earlier version gains it too. */
   static void create(PostgresServer postgres) {
-    Path table = Checkout.find().root().resolve("examples/sql/postgresql.sql");
+    Path root = Checkout.find().root();
+    Path table = root.resolve("examples/sql/postgresql.sql");
     try {
       try (Connection superuser = postgres.connect("postgres")) {
         Provisioning.database(superuser, NAME, PostgresServer.SUPERUSER);
@@ -126,7 +127,7 @@ public record ShopDatabase(String url, String password) {
         if (isTrue(shop, "select to_regclass('kabar_outbox') is null")) {
           statement.execute(Files.readString(table));
         }
-        statement.execute("alter table kabar_outbox add column if not exists outcome text");
+        statement.execute(Files.readString(root.resolve("databases/shop-upkeep.sql")));
         statement.execute("grant connect on database shop to " + ROLE);
         statement.execute("grant select, insert, update, delete on kabar_outbox to " + ROLE);
       }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ShopDatabaseIT {
 
   @Test
-  void rowsSurviveTheNextStartAndKabarsRoleMayChangeOnlyRows(@TempDir Path folder)
+  void upgradeKeepsTheRowsAndKabarMayChangeOnlyRowsEvenOfARecreatedTable(@TempDir Path folder)
       throws SQLException {
     try (LocalStack stack = LocalStack.onFreePorts(folder.resolve("data"))) {
       stack.folder().claim();
@@ -24,15 +24,27 @@ class ShopDatabaseIT {
       ShopDatabase shop = ShopDatabase.of(stack);
       ShopDatabase.create(stack.postgres());
       shop.commit(Row.testPayment());
+      execute(shop, "alter table kabar_outbox drop column reference_digest");
 
       ShopDatabase.create(stack.postgres());
 
       assertThat(shop.hasWaitingRows()).isTrue();
+      execute(shop, "select reference_digest from kabar_outbox");
+      execute(shop, "drop table kabar_outbox; create table users (id int)");
+      execute(shop, "create table kabar_outbox (type text, payload text)");
       try (Connection kabar = DriverManager.getConnection(shop.url(), "kabar", "kabar")) {
         Row.testPayment().insert(kabar); // for its corrections and erasures
         assertThatThrownBy(() -> kabar.createStatement().execute("truncate kabar_outbox"))
             .hasMessageContaining("permission denied");
+        assertThatThrownBy(() -> kabar.createStatement().execute("select * from users"))
+            .hasMessageContaining("permission denied");
       }
+    }
+  }
+
+  private static void execute(ShopDatabase shop, String sql) throws SQLException {
+    try (Connection connection = shop.connect()) {
+      connection.createStatement().execute(sql);
     }
   }
 }
