@@ -13,6 +13,7 @@ use Symfony\Component\DependencyInjection\Reference;
 use Symfony\Component\HttpKernel\Bundle\AbstractBundle;
 use Symfony\Component\Mailer\Transport;
 use Symfony\Component\Mailer\Transport\TransportInterface;
+use Symfony\Component\Messenger\Event\WorkerRunningEvent;
 
 /** Registers the DSN kabar://default in Symfony. Flex finds this class by its name and its place. */
 final class KabarMailerBundle extends AbstractBundle
@@ -29,13 +30,22 @@ final class KabarMailerBundle extends AbstractBundle
     /** @param array<string, ?string> $config */
     public function loadExtension(array $config, ContainerConfigurator $container, ContainerBuilder $builder): void
     {
+        $database = new Reference("doctrine.dbal.{$config['connection']}_connection");
+        $outbox = new Definition(Outbox::class, [$database]);
+        $builder->register(Emails::class)->addArgument($outbox);
+        $builder->register(CheckCommand::class)->addArgument(new Reference(Monitor::class))->addTag('console.command');
+        $monitor = $builder->register(Monitor::class)->setArguments([$outbox, new Reference('logger')]);
+        foreach (['kernel.terminate', 'console.terminate', WorkerRunningEvent::class] as $event) {
+            $monitor->addTag('kernel.event_listener', ['event' => $event, 'method' => 'warnIfDue']);
+        }
         $builder->register(KabarTransport::class)->addTag('mailer.transport_factory')->setArguments([
-            new Reference("doctrine.dbal.{$config['connection']}_connection"),
+            $database,
             $config['key_salt'],
             (new Definition(TransportInterface::class, [$config['fallback']]))->setFactory([self::class, 'fallback']),
             new Reference('logger'),
             new Reference('event_dispatcher'),
             $config['labels'] ? new Reference($config['labels']) : null,
+            '$monitor' => new Reference(Monitor::class),
         ]);
     }
 

@@ -26,6 +26,7 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
 {
     private readonly Outbox $outbox;
     private readonly Labels $labels;
+    private readonly Monitor $monitor;
 
     /** The email that is being sent, before listeners render or sign it, which discards its template and context */
     private ?RawMessage $unrendered = null;
@@ -35,6 +36,9 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
      * @param ?TransportInterface $fallback sends what Kabar cannot take; without it, such an email throws
      * @param ?callable(RawMessage): ?array<string, mixed> $labels returns an email's key, kind, reference and secret
      * @param ?Closure(RawMessage): ?string $defaultKind for an email with neither a key nor a kind
+     * @param ?Closure(RawMessage): array<string, ?string> $origin internal: the labels that the framework implies
+     * @param ?string $connection the name of Laravel's connection
+     * @param ?Monitor $monitor internal: the one that Symfony calls after each request
      */
     public function __construct(
         Laravel|Doctrine $database,
@@ -44,10 +48,14 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
         ?EventDispatcherInterface $dispatcher = null,
         ?callable $labels = null,
         ?Closure $defaultKind = null,
+        ?Closure $origin = null,
+        ?string $connection = null,
+        ?Monitor $monitor = null,
     ) {
         parent::__construct($dispatcher, $logger);
-        $this->outbox = new Outbox($database);
-        $this->labels = new Labels($labels ? $labels(...) : null, $defaultKind, $this->outbox, $logger);
+        $this->outbox = new Outbox($database, $connection);
+        $this->monitor = $monitor ?? new Monitor($this->outbox, $logger);
+        $this->labels = new Labels($labels ? $labels(...) : null, $defaultKind, $origin, $this->outbox, $logger);
     }
 
     public function supports(Dsn $dsn): bool
@@ -95,7 +103,15 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
             $hash = substr(hash_hmac('sha256', "kabar $key " . mb_strtolower($to), $this->secret), 0, 16);
             $payloads[$hash] ??= ['key' => "$key-$hash", 'to' => $to] + $labels + $content;
         }
-        $this->outbox->insert($payloads);
+        try {
+            $this->outbox->insert($payloads, $labels['reference'] ?? null);
+        } catch (Throwable $failure) {
+            // The application may swallow the exception. Its message is not logged, because it can quote the email.
+            $cause = Fault::of($failure)->advice() ?? sprintf('Cause: %s (%s)', $failure::class, $failure->getCode());
+            $this->getLogger()->error("Failed to write an email to kabar_outbox, so it is not sent. $cause");
+            throw $failure;
+        }
+        $this->monitor->afterSend();
     }
 
     private function useFallback(RawMessage $email, Envelope $envelope, string $cause): void

@@ -10,7 +10,7 @@ use Stringable;
 use Symfony\Component\Mime\RawMessage;
 use Throwable;
 
-/** @internal Combines an email's X-Kabar-* headers with the result of the application's function. */
+/** @internal Combines an email's X-Kabar-* headers with the result of the application's function and its origin. */
 final class Labels
 {
     private const FROM_FUNCTION = ['key' => 'key', 'kind' => 'kind', 'reference' => 'reference', 'secret' => 'secret'];
@@ -19,6 +19,7 @@ final class Labels
     public function __construct(
         private readonly ?Closure $function,
         private readonly ?Closure $defaultKind,
+        private readonly ?Closure $origin,
         private readonly Outbox $outbox,
         private readonly LoggerInterface $logger,
     ) {
@@ -32,31 +33,47 @@ final class Labels
     {
         $given = self::pick(self::FIELDS, $headers);
         $computed = $this->function ? $this->computed($email) : [];
+        $labels = $given + ($computed ?? []);
         if (isset($given['key'])) { // Kabar may know this key already, with its kind and reference
-            unset($computed['kind'], $computed['reference']);
+            foreach (array_intersect(['kind', 'reference'], array_keys(array_diff_key($labels, $given))) as $name) {
+                unset($labels[$name]);
+                $this->logger->warning("Ignored the $name from the labels function, because the email has X-Kabar-Key."
+                    . ' Return the key from the function instead, or set X-Kabar-' . ucfirst($name) . '.');
+            }
         }
-        $labels = $given + $computed;
+        $origin = [];
         if (!isset($labels['key'])) {
             $labels['kind'] ??= $this->defaultKind?->__invoke($email);
+            $origin = $this->origin?->__invoke($email) ?? [];
         }
-        $labels['secret'] = preg_match('/^(|0|false|no)$/i', $labels['secret'] ?? '') ? null : true;
+        $secret = $labels['secret'] ?? $origin['secret'] ?? '';
+        $labels['secret'] = preg_match('/^(|0|false|no)$/i', $secret) ? null : true;
+        // A secret gets no key, because a retry may replace its code. A failed function may have meant a secret.
+        if ($labels['secret']) {
+            $labels['expiresAt'] = $origin['expiresAt'] ?? null;
+        } elseif ($computed !== null) {
+            $labels['key'] ??= $origin['key'] ?? null;
+        }
         return array_filter($labels, fn (mixed $value): bool => $value !== null);
     }
 
-    /** @return array<string, string> */
-    private function computed(RawMessage $email): array
+    /** @return ?array<string, string> null if the function failed */
+    private function computed(RawMessage $email): ?array
     {
         try {
             $labels = $this->outbox->atomically(fn (): array => ($this->function)($email) ?? []);
             if ($unknown = implode(', ', array_keys(array_diff_key($labels, self::FROM_FUNCTION)))) {
                 $this->logger->warning("Ignored the labels $unknown. Kabar takes key, kind, reference and secret.");
             }
+            if (($labels['secret'] ?? null) === false) {
+                $labels['secret'] = 'false'; // would otherwise count as blank
+            }
             return self::pick(self::FROM_FUNCTION, $labels);
         } catch (Throwable $failure) {
             $this->logger->warning("The labels function failed. Only the email's headers apply.", [
                 'exception' => $failure,
             ]);
-            return [];
+            return null;
         }
     }
 

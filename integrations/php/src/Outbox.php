@@ -6,14 +6,22 @@ namespace Kabar\Mailer;
 
 use Closure;
 use Doctrine\DBAL\Connection as Doctrine;
+use Doctrine\DBAL\Exception\DeadlockException;
+use Doctrine\DBAL\Platforms\AbstractMySQLPlatform;
+use Doctrine\DBAL\Platforms\PostgreSQLPlatform;
+use Illuminate\Database\Connection;
 use Illuminate\Database\DatabaseManager as Laravel;
+use Throwable;
 
 /** @internal The table kabar_outbox, on the connection of either framework. */
 final class Outbox
 {
     private const INSERT = "insert into kabar_outbox (type, payload) values ('email', ?)";
+    private const INSERT_WITH_DIGEST =
+        "insert into kabar_outbox (type, payload, reference_digest) values ('email', ?, ?)";
 
-    public function __construct(private readonly Laravel|Doctrine $database)
+    /** @param ?string $name Laravel's connection, or null for its current default */
+    public function __construct(private readonly Laravel|Doctrine $database, private readonly ?string $name = null)
     {
     }
 
@@ -23,37 +31,116 @@ final class Outbox
         return json_encode($value, JSON_INVALID_UTF8_SUBSTITUTE | JSON_UNESCAPED_SLASHES | JSON_THROW_ON_ERROR);
     }
 
-    /** @param iterable<array<string, mixed>> $payloads inserted together or not at all */
-    public function insert(iterable $payloads): void
+    /** Hashes the reference as a payload carries it. */
+    public static function digest(string $reference): string
     {
-        $this->atomically(function () use ($payloads): void {
+        return hash('sha256', json_decode(self::json(trim($reference))));
+    }
+
+    /** @param array<array<string, mixed>> $payloads inserted together or not at all */
+    public function insert(array $payloads, ?string $reference): void
+    {
+        $withoutColumn = $this->timer('no-reference', seconds: 60);
+        if ($reference === null || $withoutColumn->isRunning()) {
+            $this->insertEach(self::INSERT, $payloads);
+            return;
+        }
+        try {
+            $this->insertEach(self::INSERT_WITH_DIGEST, $payloads, self::digest($reference));
+        } catch (Throwable $failure) {
+            if (!in_array(Fault::of($failure), [Fault::NoColumn, Fault::NoRight], true)) {
+                throw $failure;
+            }
+            $this->insertEach(self::INSERT, $payloads);
+            $withoutColumn->start();
+        }
+    }
+
+    /** @param array<array<string, mixed>> $payloads */
+    private function insertEach(string $insert, array $payloads, string ...$more): void
+    {
+        $this->atomically(function () use ($insert, $payloads, $more): void {
+            $connection = $this->connection();
             foreach ($payloads as $payload) {
-                $this->database instanceof Doctrine
-                    ? $this->database->executeStatement(self::INSERT, [self::json($payload)])
+                $connection instanceof Doctrine
+                    ? $connection->executeStatement($insert, [self::json($payload), ...$more])
                     // Laravel's own methods would copy the email into query logs and exceptions.
-                    : $this->database->getPdo()->prepare(self::INSERT)->execute([self::json($payload)]);
+                    : $connection->getPdo()->prepare($insert)->execute([self::json($payload), ...$more]);
             }
         });
+    }
+
+    /** @return list<array<string, mixed>> from the primary, because the query runs in a transaction */
+    public function select(string $query, string ...$values): array
+    {
+        $connection = $this->connection();
+        return $this->atomically(fn (): array => $connection instanceof Doctrine
+            ? $connection->fetchAllAssociative($query, $values)
+            : array_map(fn (object|array $row): array => (array) $row, $connection->select($query, $values)));
     }
 
     /** Nests a transaction, so that a failed statement does not abort the application's on PostgreSQL. */
     public function atomically(Closure $work): mixed
     {
-        return $this->database instanceof Doctrine
-            ? $this->database->transactional($work)
-            : $this->database->transaction($work);
+        $connection = $this->connection();
+        if (!$connection instanceof Doctrine) {
+            return $connection->transaction($work);
+        }
+        if (!$connection->isTransactionActive()) {
+            return $connection->transactional($work);
+        }
+        // By default, DBAL 3 nests without a savepoint, and a failure then prevents the application's commit.
+        $connection->createSavepoint($savepoint = uniqid('kabar_'));
+        try {
+            $result = $work();
+        } catch (Throwable $failure) {
+            if (!$failure instanceof DeadlockException || $this->driver() !== 'mysql') { // MySQL has rolled back
+                $connection->rollbackSavepoint($savepoint);
+            }
+            throw $failure;
+        }
+        $connection->releaseSavepoint($savepoint);
+        return $result;
     }
 
     public function isInTransaction(): bool
     {
-        return $this->database instanceof Doctrine
-            ? $this->database->isTransactionActive()
-            : $this->database->transactionLevel() > 0;
+        $connection = $this->connection();
+        return $connection instanceof Doctrine
+            ? $connection->isTransactionActive()
+            : $connection->transactionLevel() > 0;
     }
 
     /** With Doctrine, which has no such hook, the work runs at once. */
     public function afterCommit(Closure $work): void
     {
-        $this->database instanceof Doctrine ? $work() : $this->database->afterCommit($work);
+        $this->database instanceof Doctrine ? $work() : $this->connection()->afterCommit($work);
+    }
+
+    /** Returns Laravel's name for the database product. */
+    public function driver(): string
+    {
+        $connection = $this->connection();
+        return match (true) {
+            !$connection instanceof Doctrine => $connection->getDriverName(),
+            $connection->getDatabasePlatform() instanceof PostgreSQLPlatform => 'pgsql',
+            $connection->getDatabasePlatform() instanceof AbstractMySQLPlatform => 'mysql',
+            default => 'sqlite',
+        };
+    }
+
+    /** Each tenant's database has its own timers. */
+    public function timer(string $purpose, int $seconds): Timer
+    {
+        $connection = $this->connection();
+        $settings = $connection instanceof Doctrine ? $connection->getParams() : $connection->getConfig();
+        $address = array_flip(['host', 'port', 'database', 'dbname', 'path', 'search_path']);
+        return new Timer($purpose . self::json(array_intersect_key($settings, $address)), $seconds);
+    }
+
+    /** Not cached, because an application with tenants replaces Laravel's connections. */
+    private function connection(): Connection|Doctrine
+    {
+        return $this->database instanceof Doctrine ? $this->database : $this->database->connection($this->name);
     }
 }

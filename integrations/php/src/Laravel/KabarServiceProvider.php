@@ -8,11 +8,13 @@ use Illuminate\Mail\Events\MessageSending;
 use Illuminate\Mail\MailManager;
 use Illuminate\Support\ServiceProvider;
 use InvalidArgumentException;
+use Kabar\Mailer\CheckCommand;
 use Kabar\Mailer\KabarTransport;
+use Kabar\Mailer\Outbox;
 use Symfony\Component\Mailer\Transport\TransportInterface;
 use Symfony\Component\Mime\RawMessage;
 
-/** Registers the mailer kabar and the migration of its table. */
+/** Registers the mailer kabar, its command and the migrations of its table. */
 final class KabarServiceProvider extends ServiceProvider
 {
     private bool $resolvingFallback = false;
@@ -20,11 +22,17 @@ final class KabarServiceProvider extends ServiceProvider
     public function register(): void
     {
         $this->mergeConfigFrom(__DIR__ . '/../../config/laravel.php', 'mail.mailers.kabar');
+        $this->app->bind(Outbox::class, fn (): Outbox =>
+            new Outbox(app('db'), config('mail.mailers.kabar.connection')));
     }
 
     public function boot(): void
     {
-        $this->loadMigrationsFrom(__DIR__ . '/../../migrations');
+        // The first migration always uses the default connection. The second one also creates the table.
+        $second = '/2027_01_01_000000_add_reference_digest_to_kabar_outbox.php';
+        $selection = config('mail.mailers.kabar.connection') ? $second : '';
+        $this->loadMigrationsFrom(__DIR__ . "/../../migrations$selection");
+        $this->commands(CheckCommand::class);
         $origins = new Origins();
         $this->app['events']->listen(MessageSending::class, $origins->record(...));
         $create = $this->transport(...);
@@ -48,6 +56,8 @@ final class KabarServiceProvider extends ServiceProvider
             logger: logger(),
             labels: $labels ? $call : null,
             defaultKind: $origins->kind(...),
+            origin: $origins->labels(...),
+            connection: $config['connection'] ?? null, // a cached configuration may be older than this setting
         );
     }
 

@@ -10,7 +10,7 @@ use Illuminate\Support\Str;
 use Symfony\Component\Mime\RawMessage;
 use WeakMap;
 
-/** @internal Remembers the class and the view data of each email, which Laravel does not pass to a transport. */
+/** @internal Remembers each email's class, view data and callers, which Laravel does not pass to a transport. */
 final class Origins
 {
     private const RESERVED_KINDS = ['attachments', 'partials'];
@@ -19,10 +19,13 @@ final class Origins
 
     /** @var WeakMap<RawMessage, array<string, mixed>> */
     private WeakMap $data;
+    /** @var WeakMap<RawMessage, array<string, ?string>> */
+    private WeakMap $labels;
 
     public function __construct()
     {
         $this->data = new WeakMap();
+        $this->labels = new WeakMap();
     }
 
     public function record(MessageSending $event): void
@@ -31,6 +34,13 @@ final class Origins
         unset($data['message']); // refers to the email, which could then never be freed
         $data['__laravel_mailable'] ??= self::callingMailable();
         $this->data[$event->message] = $data;
+        $this->labels[$event->message] = Callers::labels();
+    }
+
+    /** @return array<string, ?string> */
+    public function labels(RawMessage $email): array
+    {
+        return $this->labels[$email] ?? [];
     }
 
     /** @return array<string, mixed> */

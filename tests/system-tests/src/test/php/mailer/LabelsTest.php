@@ -25,11 +25,15 @@ final class LabelsTest extends LaravelCase
         );
     }
 
-    public function testEmailWithAKeyKeepsItsIdentity(): void
+    public function testEmailWithAKeyKeepsItsIdentityWithAWarning(): void
     {
+        $this->labelled(fn () => ['reference' => '7'], ['X-Kabar-Key' => 'own', 'X-Kabar-Reference' => '8']);
+        $this->assertSame('', $this->log());
+
         $labels = $this->labelled(fn () => self::ALL, ['X-Kabar-Key' => 'own']);
 
         $this->assertSame(['key' => 'own', 'secret' => true], $labels);
+        $this->assertMatchesRegularExpression('/Ignored the kind.*Ignored the reference/s', $this->log());
     }
 
     public function testFaultyFunctionCostsNeitherTheEmailNorTheTransaction(): void
@@ -44,9 +48,13 @@ final class LabelsTest extends LaravelCase
     public function testFunctionOfTheReadmeReadsTheViewData(): void
     {
         eval(Example::readmeBlock('final class OrderLabels'));
-        $withOrder = (new Mailable())->with('order', (object) ['number' => 1042]);
+        eval('class OrderPaid extends ' . Mailable::class . ' {}');
+        $withOrder = (new \OrderPaid())->with('order', (object) ['number' => 1042]);
 
-        $this->assertSame('1042', $this->labelled('OrderLabels', $withOrder)['reference']);
+        $this->assertSame(
+            ['key' => 'receipt-1042', 'kind' => 'receipt', 'reference' => '1042'],
+            $this->labelled('OrderLabels', $withOrder),
+        );
         $this->assertSame([[], ''], [$this->labelled('OrderLabels'), $this->log()]);
     }
 

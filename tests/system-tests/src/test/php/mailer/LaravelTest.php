@@ -6,6 +6,7 @@ namespace Kabar\SystemTests;
 
 use Closure;
 use Illuminate\Database\Schema\Blueprint;
+use Illuminate\Mail\Events\MessageSent;
 use Illuminate\Mail\Message;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Mail;
@@ -20,6 +21,8 @@ use Symfony\Component\Mailer\Transport\TransportInterface;
 /** The rows of the transport, its fallback and its migration. */
 final class LaravelTest extends LaravelCase
 {
+    use LaravelTable;
+
     public function testMarkdownMailableKeepsItsLogoAndInvoice(): void
     {
         $sent = Mail::to($this->to)->send(new Receipt('1042'));
@@ -30,7 +33,7 @@ final class LaravelTest extends LaravelCase
         $this->assertStringContainsString(base64_encode(Example::PDF), Example::mime($row));
     }
 
-    public function testPasswordResetNotificationIsPrivate(): void
+    public function testPasswordResetNotificationIsSecret(): void
     {
         Schema::create('users', fn (Blueprint $table): array => [$table->id(), $table->string('email')]);
         Schema::create('password_reset_tokens', fn (Blueprint $table): array =>
@@ -40,7 +43,8 @@ final class LaravelTest extends LaravelCase
         $this->assertSame(Password::RESET_LINK_SENT, Password::sendResetLink(['email' => $this->to]));
 
         [$row] = $this->rows();
-        $this->assertSame(['kind' => 'reset-password'], Example::labels($row));
+        $expected = ['kind' => 'reset-password', 'secret' => true, 'expiresAt' => $row['expiresAt']];
+        $this->assertSame($expected, Example::labels($row));
         $text = quoted_printable_decode(Example::mime($row));
         $this->assertMatchesRegularExpression('~href="https://shop.example/reset/\w{64}~', $text);
     }
@@ -125,10 +129,23 @@ final class LaravelTest extends LaravelCase
                 $migrator->run($migrator->paths());
                 $this->send();
 
-                $this->assertCount(1, $migrator->rollback($migrator->paths()));
-                $this->assertCount(1, $migrator->run($migrator->paths()));
+                $this->assertCount(2, $migrator->rollback($migrator->paths()));
+                $this->assertCount(2, $migrator->run($migrator->paths()));
                 $this->assertCount(1, DB::select('select 1 from kabar_outbox where payload like ?', ["%$this->to%"]));
             });
+        }
+    }
+
+    public function testListenerOfTheReadmeFindsASendOutsideATransaction(): void
+    {
+        eval('use Illuminate\Support\Facades\{DB, Event, Log};' . Example::readmeBlock('Event::listen'));
+        try {
+            DB::transaction(fn () => $this->send());
+            $this->assertSame('', $this->log());
+            $this->send();
+            $this->assertSame('Email outside a transaction', $this->log());
+        } finally {
+            app('events')->forget(MessageSent::class);
         }
     }
 

@@ -7,12 +7,19 @@ namespace Kabar\SystemTests;
 use App\Mail\KabarTransport as Released;
 use Doctrine\DBAL\Connection;
 use Doctrine\DBAL\Exception as DatabaseException;
+use Kabar\Mailer\Emails;
 use Kabar\Mailer\KabarTransport;
+use PDO;
 use PHPUnit\Framework\TestCase;
 use Psr\Container\ContainerInterface;
 use Psr\Log\NullLogger;
 use Symfony\Bridge\Twig\Mime\TemplatedEmail;
+use Symfony\Component\Console\Command\Command;
+use Symfony\Component\EventDispatcher\EventDispatcher;
+use Symfony\Component\HttpFoundation\Request;
+use Symfony\Component\HttpFoundation\Response;
 use Symfony\Component\Mailer\Envelope;
+use Symfony\Component\Mailer\Event\SentMessageEvent;
 use Symfony\Component\Mailer\Exception\TransportException;
 use Symfony\Component\Mailer\Transport\TransportInterface;
 use Symfony\Component\Mime\Crypto\DkimSigner;
@@ -23,11 +30,14 @@ use Symfony\Component\Mime\RawMessage;
 /** What differs from LaravelTest: the container, Twig and Doctrine. */
 final class SymfonyTest extends TestCase
 {
+    use TableContract;
+
     private static ContainerInterface $container;
 
     private Connection $database;
     private Email $email;
     private int $lastId;
+    private string $log = '';
 
     public static function setUpBeforeClass(): void
     {
@@ -39,6 +49,11 @@ final class SymfonyTest extends TestCase
         $this->database = self::$container->get('doctrine.dbal.default_connection');
         $this->lastId = (int) $this->database->fetchOne('select max(id) from kabar_outbox');
         $this->email = (new TemplatedEmail())->from('shop@shop.example')->to(Example::newAddress())->subject('Welcome');
+    }
+
+    protected function tearDown(): void
+    {
+        self::$container->get('app.logger')->cleanLogs();
     }
 
     public function testTemplatedEmailIsInsertedOnlyByACommit(): void
@@ -170,6 +185,48 @@ final class SymfonyTest extends TestCase
         $this->assertFalse($sent->getHeaders()->has('X-Kabar-Customer'));
     }
 
+    public function testListenerSeesWhetherASendIsInATransaction(): void
+    {
+        $seen = [];
+        $events = new EventDispatcher();
+        $events->addListener(SentMessageEvent::class, function () use (&$seen): void {
+            $seen[] = $this->database->isTransactionActive();
+        });
+        $transport = new KabarTransport($this->database, 'secret', null, new NullLogger(), $events);
+
+        $transport->send($this->email->text('Hello'));
+        $this->database->transactional(fn () => $transport->send($this->email));
+
+        $this->assertSame([false, true], $seen);
+    }
+
+    protected function log(): string
+    {
+        return $this->log .= implode("\n", array_column(self::$container->get('app.logger')->cleanLogs(), 1));
+    }
+
+    private function pdo(): PDO
+    {
+        return $this->database->getNativeConnection();
+    }
+
+    private function request(string $reference): void
+    {
+        $this->email->text('Hello')->getHeaders()->setHeaderBody('Text', 'X-Kabar-Reference', $reference);
+        $this->database->transactional($this->send(...));
+        self::$container->get('kernel')->terminate(new Request(), new Response());
+    }
+
+    private function emails(): Emails
+    {
+        return self::$container->get('app.emails');
+    }
+
+    private function command(): Command
+    {
+        return self::$container->get('console.command_loader')->get('kabar:check');
+    }
+
     private function send(): void
     {
         self::$container->get('app.mailer')->send($this->email);
@@ -183,6 +240,7 @@ final class SymfonyTest extends TestCase
             $kernel = clone self::$container->get('kernel');
             $kernel->boot();
             $kernel->getContainer()->get('app.mailer')->send($this->email);
+            $kernel->getContainer()->get('app.logger')->cleanLogs();
         } finally {
             $_ENV = $before;
         }

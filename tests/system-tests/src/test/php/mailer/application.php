@@ -6,13 +6,17 @@ declare(strict_types=1);
 
 namespace Kabar\SystemTests;
 
+use Illuminate\Bus\Queueable;
+use Illuminate\Contracts\Queue\ShouldQueue;
 use Illuminate\Foundation\Auth\User as Authenticatable;
 use Illuminate\Mail\Mailable;
 use Illuminate\Mail\Mailables\Attachment;
 use Illuminate\Mail\Mailables\Content;
 use Illuminate\Mail\Mailables\Envelope;
 use Illuminate\Mail\Mailables\Headers;
+use Illuminate\Notifications\Messages\MailMessage;
 use Illuminate\Notifications\Notifiable;
+use Illuminate\Notifications\Notification;
 
 final class User extends Authenticatable
 {
@@ -47,5 +51,32 @@ final class Receipt extends Mailable
     public function headers(): Headers
     {
         return new Headers(text: array_filter(['X-Kabar-Key' => $this->key, 'X-Kabar-Reference' => $this->number]));
+    }
+}
+
+final class TwoTickets extends Mailable
+{
+    public function send(mixed $mailer): void
+    {
+        foreach (['Outward', 'Return'] as $ticket) {
+            $this->html($ticket);
+            parent::send($mailer);
+        }
+    }
+}
+
+final class Shipped extends Notification implements ShouldQueue
+{
+    use Queueable;
+
+    /** @return list<string> */
+    public function via(): array
+    {
+        return ['mail'];
+    }
+
+    public function toMail(): MailMessage
+    {
+        return (new MailMessage())->line('Your order has shipped.');
     }
 }

@@ -50,6 +50,7 @@ $app->instance('config', new Repository([
         'from' => ['address' => 'shop@shop.example', 'name' => 'Toko Sari'],
         'mailers' => ['smtp' => ['transport' => 'array']],
     ],
+    'queue' => ['default' => 'sync', 'connections' => ['sync' => ['driver' => 'sync']]],
     'view' => ['paths' => [__DIR__ . '/views'], 'compiled' => getenv('SHOP_FOLDER')],
 ]));
 Facade::setFacadeApplication($app);

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<phpunit bootstrap="LaravelCase.php" cacheResult="false" failOnWarning="true" failOnEmptyTestSuite="true">
+<phpunit bootstrap="tests.php" cacheResult="false" failOnWarning="true" failOnEmptyTestSuite="true">
 	<!-- Each framework needs a process of its own. -->
 	<testsuites>
 		<testsuite name="laravel">

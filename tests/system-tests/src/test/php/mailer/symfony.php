@@ -7,19 +7,21 @@ declare(strict_types=1);
 use Doctrine\DBAL\Connection;
 use Doctrine\DBAL\DriverManager;
 use Doctrine\DBAL\Tools\DsnParser;
+use Kabar\Mailer\Emails;
 use Kabar\Mailer\KabarMailerBundle;
 use Kabar\SystemTests\TemplateLabels;
-use Psr\Log\NullLogger;
 use Symfony\Bundle\FrameworkBundle\FrameworkBundle;
 use Symfony\Bundle\TwigBundle\TwigBundle;
 use Symfony\Component\Config\Loader\LoaderInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
+use Symfony\Component\ErrorHandler\BufferingLogger;
 use Symfony\Component\HttpKernel\Kernel;
 
 require_once getenv('SHOP_VENDOR') . '/autoload.php';
 require_once 'Doctrine/DBAL/autoload.php';
 require_once 'Symfony/Bundle/FrameworkBundle/autoload.php';
 require_once 'Symfony/Bundle/TwigBundle/autoload.php';
+require_once 'Symfony/Component/Console/autoload.php';
 require_once 'Symfony/Component/Mailer/autoload.php';
 require_once __DIR__ . '/Example.php';
 require_once __DIR__ . '/TemplateLabels.php';
@@ -52,7 +54,9 @@ $kernel = new class ('prod', false) extends Kernel {
                 'mailer' => ['dsn' => 'kabar://default'],
             ]);
             $container->loadFromExtension('twig', ['default_path' => __DIR__ . '/views']);
-            $container->register('logger', NullLogger::class);
+            $container->register('logger', BufferingLogger::class);
+            $container->setAlias('app.logger', 'logger')->setPublic(true);
+            $container->setAlias('app.emails', Emails::class)->setPublic(true);
             $container->loadFromExtension('kabar_mailer', ['labels' => TemplateLabels::class]);
             $container->register(TemplateLabels::class);
             // As DoctrineBundle does, which Debian does not have

@@ -55,6 +55,7 @@ record MailerPackages(Path folder) {
         "PYTHONDONTWRITEBYTECODE", "1",
         "SHOP_VENDOR", folder.resolve("vendor").toString(),
         "SHOP_FOLDER", caches.toString(),
+        "TMPDIR", caches.toString(),
         "DATABASE_URL", databaseUrl);
   }
 
