@@ -6,6 +6,7 @@ from django.core import checks
 from django.db import connections
 
 from . import conf
+from .backend import fallback_backend
 
 
 class KabarMailConfig(AppConfig):
@@ -20,7 +21,7 @@ class KabarMailConfig(AppConfig):
 def check_settings(**_: object) -> list[checks.CheckMessage]:
     errors = []
     for code, setting, read in (
-        ("E001", "KABAR_FALLBACK_BACKEND", conf.fallback),
+        ("E001", "KABAR_FALLBACK_BACKEND", fallback_backend),
         ("E002", "KABAR_LABELS", conf.label_functions),
         ("E003", "KABAR_DATABASE", lambda: connections[conf.database()]),
     ):

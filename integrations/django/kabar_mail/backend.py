@@ -8,6 +8,9 @@ import uuid
 from collections.abc import Iterable
 from typing import Any
 
+from django.conf import settings
+from django.core import mail
+from django.core.exceptions import ImproperlyConfigured
 from django.core.mail import EmailMessage
 from django.core.mail.backends.base import BaseEmailBackend
 from django.db import connections, transaction
@@ -51,7 +54,7 @@ def _send(original: EmailMessage) -> None:
     message.extra_headers = {k: v for k, v in original.extra_headers.items() if not k.lower().startswith("x-kabar-")}
     if features := [name for name in NEEDS_ANYMAIL if _anymail(message, name)]:
         reason = f"Kabar cannot take this email: it uses Anymail's {features[0]}."
-        if not hasattr(conf.fallback(), "esp_name"):  # any other backend would mail the placeholders, at once
+        if not hasattr(fallback_backend(), "esp_name"):  # any other backend would mail the placeholders, at once
             raise UnsupportedEmailError(f"{reason} Set KABAR_FALLBACK_BACKEND to an Anymail backend.")
         _use_fallback(message, reason)
         return
@@ -96,7 +99,7 @@ def _insert(recipients: Iterable[str], fields: dict[str, Any]) -> None:
 
 
 def _use_fallback(message: EmailMessage, reason: str) -> None:
-    fallback = conf.fallback()  # now, while the caller can still see a wrong setting
+    fallback = fallback_backend()  # now, while the caller can still see a wrong setting
     if fallback is None:
         raise UnsupportedEmailError(f"{reason} Set KABAR_FALLBACK_BACKEND.") from None
     logger.warning("%s Using the fallback backend.", reason)
@@ -105,3 +108,17 @@ def _use_fallback(message: EmailMessage, reason: str) -> None:
         using=conf.database(),
         robust=connections[conf.database()].in_atomic_block,  # the caller of a commit must not see it as failed
     )
+
+
+def fallback_backend() -> BaseEmailBackend | None:
+    if not (name := getattr(settings, "KABAR_FALLBACK_BACKEND", None)):
+        return None
+    if not (hasattr(mail, "mailers") and hasattr(settings, "MAILERS")):
+        backend = mail.get_connection(name)
+    elif name in settings.MAILERS:
+        backend = mail.mailers[name]
+    else:
+        raise ImproperlyConfigured(f"With MAILERS, the fallback is one of its aliases, and {name!r} is not.")
+    if isinstance(backend, EmailBackend) or not hasattr(backend, "send_messages"):
+        raise ImproperlyConfigured(f"The fallback must be an email backend other than Kabar's, and {name!r} is not.")
+    return backend
