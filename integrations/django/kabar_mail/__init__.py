@@ -2,5 +2,6 @@
 
 from .backend import EmailBackend
 from .fields import UnsupportedEmailError
+from .status import EmailState, EmailStatus, statuses
 
-__all__ = ["EmailBackend", "UnsupportedEmailError"]
+__all__ = ["EmailBackend", "EmailState", "EmailStatus", "UnsupportedEmailError", "statuses"]

@@ -1,9 +1,11 @@
-"""Checks the settings at startup, because a rarely used one would otherwise fail in production."""
+"""Checks the settings and the table at startup, because a mistake would otherwise show only when an email fails."""
+
+from collections.abc import Collection
 
 from django.apps import AppConfig
 from django.conf import settings
-from django.core import checks
-from django.db import connections
+from django.core import checks, mail
+from django.db import connections, router
 
 from . import conf
 from .backend import fallback_backend
@@ -14,6 +16,7 @@ class KabarMailConfig(AppConfig):
 
     def ready(self) -> None:
         checks.register(check_settings)
+        checks.register(check_table)  # with the tag "database", Django 6.1 would omit it from runserver and check
         checks.register(check_database, deploy=True)
         checks.register(check_fallback_sends, deploy=True)
 
@@ -30,6 +33,29 @@ def check_settings(**_: object) -> list[checks.CheckMessage]:
         except Exception as cause:
             errors.append(checks.Error(f"{setting} is invalid: {cause}", id=f"kabar_mail.{code}"))
     return errors
+
+
+def check_table(databases: Collection[str] | None = None, **_: object) -> list[checks.CheckMessage]:
+    """Only warns, because an error would stop the migration that creates the table."""
+    alias = conf.database()
+    # A test run, which has mail.outbox, replaces only the databases that it names. The others are the real ones.
+    if alias not in connections or (hasattr(mail, "outbox") and databases is not None and alias not in databases):
+        return []
+    try:
+        with connections[alias].temporary_connection() as cursor:
+            if "kabar_outbox" in connections[alias].introspection.table_names(cursor, include_views=True):
+                return []
+    except Exception as cause:
+        problem = f"Failed to check that the database {alias!r} has the table kabar_outbox: {cause}"
+        return [checks.Warning(problem, id="kabar_mail.W002")]
+    hint = (
+        f"`manage.py migrate --database {alias}` creates it. If that has no migration to apply, "
+        f"first run `manage.py migrate kabar_mail zero --database {alias}`, which deletes no data."
+    )
+    if not router.allow_migrate(alias, "kabar_mail"):
+        hint = f"Let allow_migrate() of your DATABASE_ROUTERS accept the app kabar_mail on {alias!r}. Then {hint}"
+    problem = f"The database {alias!r} has no table kabar_outbox, so sending an email fails."
+    return [checks.Warning(problem, hint=hint, id="kabar_mail.W001")]
 
 
 def check_database(**_: object) -> list[checks.CheckMessage]:

@@ -2,7 +2,6 @@
 
 import base64
 import copy
-import json
 import logging
 import uuid
 from collections.abc import Iterable
@@ -16,13 +15,12 @@ from django.core.mail.backends.base import BaseEmailBackend
 from django.db import connections, transaction
 from django.utils.crypto import salted_hmac
 
-from . import conf
+from . import conf, outbox
 from .fields import UnsupportedEmailError, as_fields
 from .labels import labels_of
 from .mime import as_mime
 from .text import mailbox
 
-INSERT = "insert into kabar_outbox (type, payload) values ('email', %s)"
 NEEDS_ANYMAIL = ("template_id", "merge_data", "merge_global_data", "merge_headers", "send_at")
 ANYMAIL_BATCH = ("merge_data", "merge_headers", "merge_metadata")
 
@@ -92,10 +90,7 @@ def _insert(recipients: Iterable[str], fields: dict[str, Any]) -> None:
         # Never change this: a repeated email would get a new key, and be sent again.
         digest = salted_hmac("kabar", f"{key} {to.lower()}", secret=conf.key_salt(), algorithm="sha256")
         addresses.setdefault(f"{key}-{digest.hexdigest()[:16]}", to)
-    # Nested, so that a failed insert leaves no row and does not abort a PostgreSQL transaction.
-    with transaction.atomic(using=conf.database()), connections[conf.database()].cursor() as cursor:
-        for own_key, to in addresses.items():
-            cursor.execute(INSERT, [json.dumps({"key": own_key, "to": to, **fields})])  # ASCII fits every encoding
+    outbox.insert(addresses, fields)
 
 
 def _use_fallback(message: EmailMessage, reason: str) -> None:

@@ -29,7 +29,7 @@ def readme_settings() -> dict[str, Any]:
     """Uses MAILERS where Django has them, unless WITHOUT_MAILERS is set. Direct emails stay in memory."""
     code = readme_block("INSTALLED_APPS") + readme_block("DEFAULT_LOGGING").replace(".smtp.", ".locmem.")
     values: dict[str, Any] = {
-        "INSTALLED_APPS": ["django.contrib.contenttypes", "django.contrib.auth", "django.contrib.admin"],
+        "INSTALLED_APPS": ("django.contrib.contenttypes", "django.contrib.auth", "django.contrib.admin"),
         "KABAR_FALLBACK_BACKEND": IN_MEMORY,
     }
     if HAS_MAILERS:

@@ -4,13 +4,12 @@ import logging
 from base64 import b64decode
 from email.mime.multipart import MIMEMultipart
 from email.mime.text import MIMEText
+from typing import Any
 from unittest.mock import patch
 
 import django
-from django.contrib.auth import get_user_model
 from django.core import mail
 from django.core.mail import send_mail, send_mass_mail
-from django.core.management import call_command
 from django.db import DatabaseError, transaction
 from django.test import override_settings
 from django.utils.translation import gettext_lazy
@@ -42,18 +41,17 @@ class BackendTest(OutboxCase):
 
         self.assertEqual(self.rows(), [])
 
-    def test_password_reset_is_private(self) -> None:
-        from django.contrib.auth.forms import PasswordResetForm  # needs the loaded models
+    def test_backend_of_the_readme_finds_sends_outside_a_transaction(self) -> None:
+        readme: dict[str, Any] = {}
+        exec(project.readme_block("TracingBackend"), readme)
+        send = readme["TracingBackend"]().send_messages
 
-        call_command("migrate", "auth", verbosity=0)
-        get_user_model().objects.create_user("sari", self.to, "password")
-        form = PasswordResetForm({"email": self.to})
-        self.assertTrue(form.is_valid())
-        form.save(domain_override="shop.example", use_https=True)
+        with self.assertLogs("kabar_mail") as log, transaction.atomic():
+            send([self.email()])
+            transaction.on_commit(lambda: send([self.email()]))
 
-        [row] = self.rows()
-        self.assertEqual(list(row), ["key", "to", "message"])
-        self.assertIn("https://shop.example/reset/", body(row))
+        self.assertEqual((len(log.output), len(self.rows())), (1, 2))
+        self.assertIn("transaction.on_commit(lambda", log.output[0])
 
     def test_each_recipient_gets_one_row_with_the_same_message(self) -> None:
         cc, bcc = new_address(), new_address()

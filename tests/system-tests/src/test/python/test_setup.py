@@ -5,7 +5,8 @@ from django.core.management import call_command
 from django.db import connections, transaction
 from django.test import override_settings
 
-from outbox_case import MIB, OutboxCase
+from kabar_mail import EmailState, statuses, waiting
+from outbox_case import MIB, OutboxCase, migrate
 
 
 def failed_checks() -> list[str]:
@@ -16,8 +17,7 @@ class SetupTest(OutboxCase):
     def test_migration_keeps_an_existing_table_in_both_directions(self) -> None:
         self.email().send()
 
-        for target in ("zero", "0001", "zero"):
-            call_command("migrate", "kabar_mail", target, verbosity=0)
+        migrate("zero", "0003", "zero")
 
         self.assertEqual(len(self.rows()), 1)
 
@@ -25,8 +25,9 @@ class SetupTest(OutboxCase):
     def test_sqlite_serves_tests_but_not_a_deployment(self) -> None:
         call_command("migrate", "kabar_mail", database="sqlite", verbosity=0)
 
-        self.email().send()
+        self.email(headers={"X-Kabar-Reference": 7}).send()
 
+        self.assertEqual(([email.state for email in statuses(7)], waiting.problem()), ([EmailState.WAITING], None))
         rows = connections["sqlite"].cursor().execute("select type, status from kabar_outbox").fetchall()
         self.assertEqual((rows, failed_checks()), ([("email", "waiting")], ["kabar_mail.E004"]))
 

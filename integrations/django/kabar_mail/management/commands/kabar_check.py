@@ -1,0 +1,15 @@
+"""The command for monitoring."""
+
+from django.core.management.base import BaseCommand, CommandError
+
+from kabar_mail import waiting
+
+
+class Command(BaseCommand):
+    help = "Fails if an email has waited for Kabar for more than five minutes, or if kabar_outbox cannot be read."
+    requires_system_checks = ()
+
+    def handle(self, *_: object, **__: object) -> str:
+        if problem := waiting.problem():
+            raise CommandError(problem)
+        return "No email has waited in kabar_outbox for more than five minutes."

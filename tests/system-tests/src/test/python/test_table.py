@@ -1,0 +1,61 @@
+"""How Django's commands and tests treat the table."""
+
+import unittest
+from io import StringIO
+from types import SimpleNamespace
+from unittest.mock import patch
+
+from django import test
+from django.core import mail
+from django.core.management import call_command
+from django.db import OperationalError, connection
+
+from outbox_case import OwnTableCase, migrate, sql
+
+
+@test.override_settings(SILENCED_SYSTEM_CHECKS=[f"admin.E{code}" for code in range(402, 411)])
+def manage(*arguments: str, **options: object) -> str:
+    output = StringIO()
+    call_command(*arguments, stdout=output, stderr=output, **options)
+    return output.getvalue()
+
+
+class TableTest(OwnTableCase):
+    def test_missing_table_is_a_warning_that_does_not_stop_migrate(self) -> None:
+        sql("drop table kabar_outbox")
+        migrate("zero")
+
+        self.assertIn("kabar_mail.W001", manage("check"))
+        self.assertIn("kabar_mail.W001", manage("migrate", "kabar_mail", skip_checks=False))
+        self.assertNotIn("kabar_mail", manage("check"))
+
+    def test_warning_names_the_router_and_the_alias_that_were_skipped(self) -> None:
+        sql("drop table kabar_outbox")
+        router = SimpleNamespace(allow_migrate=lambda *_, **__: False)
+        with test.override_settings(KABAR_DATABASE="orders", DATABASE_ROUTERS=[router], KABAR_FALLBACK_BACKEND=None):
+            migrate("zero", "0003", database="orders")
+
+            self.assertNotIn("kabar_mail", manage("check", "--database=default"))  # as the test runner calls it
+            del mail.outbox  # marks a test run; the in-memory fallback would create it again
+            output = manage("migrate", "kabar_mail", skip_checks=False)
+            self.assertRegex(output, "DATABASE_ROUTERS .* zero --database orders")
+
+    def test_unavailable_database_is_another_warning(self) -> None:
+        with patch.object(connection.introspection, "table_names", side_effect=OperationalError("refused")):
+            self.assertRegex(manage("check"), "kabar_mail.W002.* refused")
+
+    def test_transaction_test_case_leaves_no_row(self) -> None:
+        call_command("migrate", verbosity=0)
+        case = type("Case", (test.TransactionTestCase,), {"runTest": lambda it: it.assertEqual(self.email().send(), 1)})
+
+        result = unittest.TestSuite([case()]).run(unittest.TestResult())
+
+        self.assertEqual((result.testsRun, result.errors, result.failures, self.rows()), (1, [], [], []))
+
+    def test_model_adds_no_fixture_migration_or_permission(self) -> None:
+        call_command("migrate", verbosity=0)
+        self.email().send()
+
+        self.assertNotIn(self.to, manage("dumpdata") + manage("dumpdata", "--all"))
+        self.assertIn("No changes", manage("makemigrations", "--dry-run", "kabar_mail"))
+        self.assertEqual(sql("select codename from auth_permission where codename like '%outbox%'"), [])

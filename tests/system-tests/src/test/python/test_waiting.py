@@ -1,0 +1,58 @@
+"""The warning and the command for rows that Kabar does not read."""
+
+import unittest
+from io import StringIO
+from unittest.mock import patch
+
+from django.core.management import CommandError, call_command
+from django.db import connection, transaction
+from django.test.utils import CaptureQueriesContext
+
+from outbox_case import OwnTableCase, sql
+
+
+def age_rows(minutes: int) -> None:
+    sql(f"update kabar_outbox set created_at = created_at - interval '{minutes}' minute")
+
+
+class WaitingTest(OwnTableCase):
+    def test_command_fails_only_for_an_email_that_has_waited_for_five_minutes(self) -> None:
+        sql("insert into kabar_outbox (type, status) values ('refund', 'waiting'), ('email', 'done')")
+        self.email().send()
+
+        age_rows(3)
+        self.assertIn("No email has waited", call_command("kabar_check", stdout=StringIO()))
+        age_rows(3)
+        self.assertRaisesRegex(CommandError, "^1 email has waited .* 'default'", call_command, "kabar_check")
+
+    def test_send_warns_after_its_commit_and_once_in_five_minutes(self) -> None:
+        self.email().send()
+        age_rows(6)
+        patch("kabar_mail.waiting._next_check", 0).start()
+        clock = patch("kabar_mail.waiting.monotonic").start()
+
+        with self.assertLogs("kabar_mail", "WARNING") as log, CaptureQueriesContext(connection) as queries:
+            for clock.return_value, warnings in ((0, 1), (299, 1), (300, 2)):
+                with transaction.atomic(), self.assertNoLogs("kabar_mail"):
+                    self.email().send()
+                    self.email().send()
+                self.assertEqual(len(log.output), warnings)
+
+        self.assertIn("1 email has waited", log.output[0])
+        self.assertEqual(sum("count(*)" in query["sql"] for query in queries), 2)
+
+    def test_failed_check_is_reported_and_costs_no_email(self) -> None:
+        sql("alter table kabar_outbox drop column created_at")
+
+        with patch("kabar_mail.waiting._next_check", 0), self.assertLogs("kabar_mail", "WARNING"):
+            self.email().send()
+
+        self.assertEqual(len(self.rows()), 1)
+        self.assertRaisesRegex(CommandError, "Failed to check", call_command, "kabar_check")
+
+    @unittest.skipUnless(connection.vendor == "postgresql", "needs row-level security")
+    def test_hidden_rows_fail_the_command(self) -> None:
+        self.email().send()
+        sql("alter table kabar_outbox enable row level security, force row level security")
+
+        self.assertRaisesRegex(CommandError, "row-level security", call_command, "kabar_check")
