@@ -1,16 +1,22 @@
-"""Combines an email's X-Kabar-* headers with the result of KABAR_LABELS."""
+"""Combines an email's X-Kabar-* headers with the result of KABAR_LABELS and the defaults of a password reset."""
 
 import logging
+from datetime import datetime, timedelta, timezone
 from typing import Any
 
+from django.conf import settings
 from django.core.mail import EmailMessage
 from django.db import transaction
 
 from . import conf
+from .origin import is_password_reset
 from .text import headers_of, to_text, without_blanks
 
-FROM_FUNCTION = ("key", "kind", "reference", "secret")
-FIELDS = {name: name for name in FROM_FUNCTION} | {"customer": "customerEmail", "brand": "brand"}
+LABELS = ("key", "kind", "reference", "secret")
+FROM_FUNCTION = (*LABELS, "expires_in")
+FIELDS = {name: name for name in LABELS} | {"customer": "customerEmail", "brand": "brand"}
+DEFAULT_SECRET_SECONDS = 3600
+MAX_SECRET_SECONDS = 365 * 24 * 3600  # keeps the date valid; Kabar shortens it to its retention
 
 logger = logging.getLogger("kabar_mail")
 
@@ -21,10 +27,36 @@ def labels_of(message: EmailMessage) -> dict[str, Any]:
     given = without_blanks(**{field: headers.get(f"x-kabar-{name}") for name, field in FIELDS.items()})
     computed = _computed(message)
     if "key" in given:  # Kabar may know this key already, with its kind and reference
-        computed = {"secret": computed.get("secret", "")}
+        ignored = [name for name in ("kind", "reference") if computed.pop(name, None) and name not in given]
+        if ignored:
+            logger.warning(
+                "Ignored the %s from KABAR_LABELS, because the email has the header X-Kabar-Key (%r).%s "
+                "Return the key from the function instead, or set all labels as headers.",
+                " and ".join(ignored),
+                given["key"],
+                " The email is private, and support cannot find it by its reference." if "reference" in ignored else "",
+            )
     labels = computed | given
+    if "key" not in labels and is_password_reset(message):  # under a new kind, a known key would be sent again
+        labels.setdefault("expires_in", settings.PASSWORD_RESET_TIMEOUT)
+        labels.setdefault("kind", "password-reset")
+        if "reference" not in labels:
+            labels.setdefault("secret", "true")
     secret = labels.pop("secret", "").lower() not in ("", "0", "false", "no")
-    return without_blanks(**labels, secret=secret)
+    expires_in = labels.pop("expires_in", 0)
+    return without_blanks(**labels, secret=secret, expiresAt=secret and _expiry(expires_in))
+
+
+def _expiry(expires_in: str | float) -> str | None:
+    """Returns None where Kabar's default is at least as long."""
+    try:
+        lifetime = timedelta(seconds=min(max(float(expires_in), 0), MAX_SECRET_SECONDS))
+    except (TypeError, ValueError):
+        logger.warning("Ignored the lifetime %r of a secret email, which must be a number of seconds.", expires_in)
+        return None
+    if lifetime.total_seconds() <= DEFAULT_SECRET_SECONDS:
+        return None
+    return (datetime.now(timezone.utc) + lifetime).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def _computed(message: EmailMessage) -> dict[str, str]:
@@ -36,7 +68,8 @@ def _computed(message: EmailMessage) -> dict[str, str]:
                 if unknown := labels.keys() - FROM_FUNCTION:
                     logger.warning("Ignored %s from KABAR_LABELS, which may return %s.", unknown, FROM_FUNCTION)
                 # False, as from `condition and key`, must not become a key that all emails share.
-                return {name: to_text(labels.get(name) or None).strip() for name in FROM_FUNCTION}
+                values = {name: to_text(labels.get(name) or None).strip() for name in FROM_FUNCTION}
+                return without_blanks(**values) | ({"secret": "false"} if labels.get("secret") is False else {})
     except Exception:
         logger.warning("KABAR_LABELS failed. Only the email's headers apply.", exc_info=True)
     return {}

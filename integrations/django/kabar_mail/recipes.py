@@ -36,6 +36,7 @@ ALLAUTH = {
     "Email Removed": "email-removed",
 }
 SECRET = ("password-reset", "sign-in-code")
+RESET_LINKS = ("Resetting your password at %(site_name)s.", "Password Reset Email")
 
 
 def oscar(message: EmailMessage) -> Labels:
@@ -52,5 +53,10 @@ def _by_subject(message: EmailMessage, kinds: dict[str, str], prefix: str = "") 
         pattern = re.escape(gettext(subject).strip()).replace(r"%\(number\)s", r"(?P<number>\S{1,100})", 1)
         pattern = re.sub(r"%\\\(\w+\\\)s", ".*", pattern)
         if match := re.fullmatch(prefix + pattern, str(message.subject).strip()):
-            return {"kind": kind, "reference": match.groupdict().get("number"), "secret": kind in SECRET}
+            return {
+                "kind": kind,
+                "reference": match.groupdict().get("number"),
+                "secret": kind in SECRET,
+                "expires_in": settings.PASSWORD_RESET_TIMEOUT if subject in RESET_LINKS else None,
+            }
     return None
