@@ -73,6 +73,7 @@ class StatusTest(OwnTableCase):
         self.assertEqual([email.state for email in statuses(7)], [EmailState.UNKNOWN, EmailState.WAITING])
 
     def test_sending_continues_while_the_column_vanishes_and_returns(self) -> None:
+        self.to = "rejected@shop.example"  # the server logs the one insert that fails, and no log may name a customer
         self.send(7)
         sql("alter table kabar_outbox drop column reference_digest")
 
