@@ -30,7 +30,7 @@ foreach ($transports as $name => $transport) {
     $email = (new Email())->from('billing@toko.example')->to('ani@example.com')->subject('Halo')->text('Halo')
         ->replyTo('help@toko.example', 'budi@example.com');
     $email->getHeaders()
-        ->add(new TagHeader('Bestätigung der Bestellung'))
+        ->add(new TagHeader($name === 'sendgrid' ? 'confirmation' : 'Bestätigung der Bestellung'))
         ->add(new MetadataHeader('orderId', '1042'))
         ->add(new MetadataHeader('shop', $name === 'ses' ? 'Teehaus' : 'Teehaus "Grüße", Köln'));
     if ($name === 'sendgrid') {

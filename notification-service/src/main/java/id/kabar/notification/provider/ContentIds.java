@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +19,7 @@ public final class ContentIds {
   /** Mail clients may hide an inline file that the HTML does not show. */
   public static Attachment inlineIfShown(Attachment file, Email email) {
     String id = file.contentId();
-    return id == null || urlOf(id).matcher(email.html()).find()
+    return id == null || urlsOf(List.of(id)).matcher(email.html()).find()
         ? file
         : new Attachment(file.name(), file.contentType(), file.content());
   }
@@ -29,18 +30,18 @@ public final class ContentIds {
    * @param allowed a regular expression for the ids that the provider accepts
    */
   public static Email restrict(Email email, String allowed) {
-    String html = email.html();
+    List<String> rejected = new ArrayList<>();
     List<Attachment> files = new ArrayList<>();
     for (Attachment file : email.attachments()) {
       String id = file.contentId();
       if (id == null || id.matches(allowed)) {
         files.add(file);
       } else {
-        html = withSubstitute(html, id);
+        rejected.add(id);
         files.add(new Attachment(file.name(), file.contentType(), file.content(), substitute(id)));
       }
     }
-    return email.withHtml(html).withAttachments(files);
+    return email.withHtml(withSubstitutes(email.html(), rejected)).withAttachments(files);
   }
 
   /** Whether an {@link Attachment} keeps this id unchanged. */
@@ -53,16 +54,32 @@ public final class ContentIds {
     return UUID.nameUUIDFromBytes(id.getBytes(UTF_8)) + "@kabar";
   }
 
-  /** Points the URLs of an id to its {@link #substitute}. */
-  public static String withSubstitute(String html, String id) {
-    return urlOf(id).matcher(html).replaceAll("cid:" + substitute(id));
+  /** Points the URLs of these ids to their {@link #substitute}s, in one pass over the HTML. */
+  public static String withSubstitutes(String html, List<String> ids) {
+    // In reverse order, so that "logo 1" is not found inside "logo 1 large".
+    List<String> sorted = ids.stream().sorted(Comparator.reverseOrder()).toList();
+    return ids.isEmpty()
+        ? html
+        : urlsOf(sorted)
+            .matcher(html)
+            .replaceAll(
+                url -> {
+                  int group = 1;
+                  while (url.group(group) == null) {
+                    group++;
+                  }
+                  return "cid:" + substitute(sorted.get(group - 1));
+                });
   }
 
-  private static Pattern urlOf(String id) {
+  /** Has a group for each id. */
+  private static Pattern urlsOf(List<String> ids) {
     return Pattern.compile(
-        id.codePoints()
-            .mapToObj(ContentIds::spellings)
-            .collect(joining("", "(?i:cid:)", "(?![^\\s\"'<>)&])")));
+        ids.stream()
+            .map(
+                id ->
+                    id.codePoints().mapToObj(ContentIds::spellings).collect(joining("", "(", ")")))
+            .collect(joining("|", "(?i:cid:)(?:", ")(?![^\\s\"'<>)&])")));
   }
 
   /** The URL may percent-encode any character (RFC 2392). */

@@ -9,6 +9,7 @@ import static org.mockito.Mockito.when;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
+import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
@@ -123,6 +124,16 @@ class MimeMessagesTest {
   void replacedSenderIsKeptInSomeHeader(String from, String replyTo, String noted) {
     assertThat(sent("From: " + from + "\nReply-To: " + replyTo + "\n").text("X-Original-From"))
         .isEqualTo(noted);
+  }
+
+  @Test
+  void conversionKeepsTheNoteOfAnUnusableReplyAddress() {
+    stored("Reply-To: a@toko.example, b@toko.example, josé@example.com\n");
+
+    Email email = MimeConverter.convert(compose(event, SenderForm.OWN));
+
+    assertThat(RawMessage.decoded(email.headers().get("X-Original-Reply-To")))
+        .contains("b@", "josé@");
   }
 
   @Test

@@ -21,23 +21,27 @@ final class EncodedWords {
 
   private static final Pattern WORD =
       Pattern.compile(
-          "(?i)=\\?(?<charset>[\\w.:+-]+)(\\*[\\w-]*)?\\?(?<encoding>[bq])\\?(?<text>[ ->@-~]*)\\?=");
+          "(?is)=\\?(?<charset>[\\w.:+-]+)(\\*[\\w-]*)?\\?(?<encoding>[bq])\\?(?<text>.*?)\\?=");
 
   private EncodedWords() {}
 
   /** A malformed word, or one in an unknown charset, stays as it was written. */
   static String decode(String header) {
     var result = new StringBuilder();
-    var run = new ByteArrayOutputStream(); // adjacent words in one charset
+    var run = new ByteArrayOutputStream(); // words that share a letter
     Charset runCharset = UTF_8;
     int end = 0;
-    for (Matcher word = WORD.matcher(header); word.find(); ) {
+    // Without the region, each word that is never closed would be read to the end of the header.
+    Matcher word =
+        WORD.matcher(header).region(0, header.contains("?=") ? header.lastIndexOf("?=") + 2 : 0);
+    while (word.find()) {
       Charset charset = Charsets.of(word.group("charset")).orElse(null);
       byte[] bytes = bytesOf(word.group("encoding"), word.group("text"));
       if (charset != null && bytes != null) {
         String between = header.substring(end, word.start());
-        if (!between.isBlank() || !charset.equals(runCharset)) {
-          result.append(run.toString(runCharset)).append(between.isBlank() ? "" : between);
+        String text = run.toString(runCharset);
+        if (!between.isBlank() || !charset.equals(runCharset) || !text.endsWith("\uFFFD")) {
+          result.append(text).append(between.isBlank() ? "" : between);
           run.reset();
           runCharset = charset;
         }

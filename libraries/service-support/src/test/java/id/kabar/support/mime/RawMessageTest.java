@@ -43,6 +43,9 @@ class RawMessageTest {
           [Shop]=?UTF-8?B?w6k=?=!                        | [Shop]é!
           =?utf-8?q?a?==?utf-8?q?b?= c =?utf-8?q?d_e?=   | ab c d e
           =?utf-8?b?w6k?= =?iso-8859-2?q?=B3?=           | éł
+          =?UTF-8?Q?Passwort_vergessen??=                | Passwort vergessen?
+          =?utf-16?b?/v8AYQ==?= =?utf-16?b?/v8AYg==?=    | ab
+          =?iso-2022-jp?q?=1B$B-?= =?iso-2022-jp?q?!?=   | ①
           =?utf-8*de?q?zwei Worte?=                      | zwei Worte
           =?iso-8859-1?q?5_=80?= =?latin1?q?=80?=        | 5 €€
           =?Shift_JIS?B?h0CHig==?=                       | ①㈱

@@ -12,11 +12,8 @@ import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Sorts the parts of a MIME message into a text, an HTML body and files. */
@@ -32,13 +29,12 @@ final class MimeBodies {
   String html = "";
   final List<Attachment> files = new ArrayList<>();
 
-  /** In reverse order, so that "logo 1" is not replaced inside "logo 1 large". */
-  private final Set<String> invalidIds = new TreeSet<>(Comparator.reverseOrder());
+  private final List<String> invalidIds = new ArrayList<>();
 
   MimeBodies(RawMessage message) {
     try {
       add(MimeTree.parse(message.toBytes()), true);
-      invalidIds.forEach(id -> html = ContentIds.withSubstitute(html, id));
+      html = ContentIds.withSubstitutes(html, invalidIds);
     } catch (MimeTree.TooComplex e) {
       throw new NotConvertible(String.valueOf(e.getMessage()));
     } catch (MessagingException | IOException e) {

@@ -62,7 +62,7 @@ public record MimeSender(
   /** The recipient can still look up the reply address, which may be all that names a visitor. */
   private RawMessage configured(RawMessage message) {
     List<Mailbox> replyTo = new AddressHeader(message, REPLY_TO).mailboxes();
-    RawMessage noted = replyTo.isEmpty() ? message : set(message, ORIGINAL + REPLY_TO, replyTo);
+    RawMessage noted = notingReplyTo(replyTo, message);
     return set(
         set(noted, FROM, List.of(brand)),
         REPLY_TO,
@@ -77,7 +77,14 @@ public record MimeSender(
     }
     RenderWarnings.add(
         "the provider takes only " + limit + " of its reply addresses; see X-Original-Reply-To");
-    return set(set(message, ORIGINAL + REPLY_TO, all), REPLY_TO, all.subList(0, limit));
+    return set(notingReplyTo(all, message), REPLY_TO, all.subList(0, limit));
+  }
+
+  /** An earlier note also has the unusable addresses. */
+  private static RawMessage notingReplyTo(List<Mailbox> all, RawMessage message) {
+    return message.value(ORIGINAL + REPLY_TO) == null
+        ? set(message, ORIGINAL + REPLY_TO, all)
+        : message;
   }
 
   private static RawMessage notingUnusable(String header, RawMessage message) {

@@ -134,11 +134,12 @@ final class PlainText implements NodeVisitor {
 
   /** Keeps a former price apart from the current one. */
   private void markStruckOut() {
-    String text = out.substring(struckOutFrom).strip();
+    String text = out.substring(struckOutFrom);
     struckOut = null;
-    if (!text.isEmpty()) {
-      out.setLength(struckOutFrom);
-      add(" " + STRIKE + text + STRIKE + " ");
+    if (!text.isBlank()) {
+      out.insert(struckOutFrom + text.stripTrailing().length(), STRIKE);
+      out.insert(struckOutFrom + text.length() - text.stripLeading().length(), STRIKE);
+      add(" ");
     }
   }
 

@@ -168,7 +168,8 @@ public record MimeTree(MimeBodyPart part, int start, List<MimeTree> children) {
         throw new TooComplex(MAX_DEPTH + " levels of parts");
       }
       for (String name : List.of("Content-Type", "Content-Disposition")) {
-        if (part.getHeader(name, null) instanceof String value) {
+        String value = part.getHeader(name, null);
+        if (value != null) {
           part.setHeader(name, Parameters.repaired(value));
         }
       }

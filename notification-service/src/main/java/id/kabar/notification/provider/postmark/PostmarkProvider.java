@@ -12,12 +12,14 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
+import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.provider.mime.Tags;
 import id.kabar.notification.settings.Mailbox;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,6 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class PostmarkProvider implements HttpEmailProvider {
 
   private static final Set<String> STREAM_ERRORS = Set.of("1235", "1236");
+  private static final int MAX_REPLY_TO_LENGTH = 255;
   private static final Set<String> LINK_TRACKING =
       Set.of("None", "HtmlAndText", "HtmlOnly", "TextOnly");
 
@@ -82,9 +85,7 @@ final class PostmarkProvider implements HttpEmailProvider {
             .put("HtmlBody", email.html())
             .put("MessageStream", stream);
     if (email.replyTo() != null) {
-      request.put(
-          "ReplyTo",
-          email.replyAddresses().stream().map(Mailbox::quoted).collect(Collectors.joining(",")));
+      addReplyTo(request, email.replyAddresses());
     }
     (email.headers().containsKey("Message-ID") ? email.withHeader("X-PM-KeepID", "true") : email)
         .headers()
@@ -109,6 +110,24 @@ final class PostmarkProvider implements HttpEmailProvider {
       }
     }
     return request;
+  }
+
+  private static void addReplyTo(ObjectNode request, List<Mailbox> mailboxes) {
+    List<String> kept = new ArrayList<>(mailboxes.stream().map(Mailbox::quoted).toList());
+    while (kept.size() > 1 && String.join(",", kept).length() > MAX_REPLY_TO_LENGTH) {
+      kept.removeLast();
+    }
+    if (kept.size() < mailboxes.size()) {
+      RenderWarnings.add("its reply addresses are too long for Postmark; see X-Further-Reply-To");
+      addHeader(
+          request,
+          "X-Further-Reply-To",
+          mailboxes.stream()
+              .skip(kept.size())
+              .map(Mailbox::address)
+              .collect(Collectors.joining(", ")));
+    }
+    request.put("ReplyTo", String.join(",", kept));
   }
 
   /** The API has fields for the options that a message sets in headers over SMTP. */

@@ -21,7 +21,7 @@ public final class SendGridOptions {
   public static final String HEADER = "X-SMTPAPI";
 
   private static final int MAX_CATEGORIES = 10;
-  private static final Predicate<String> CATEGORY = Tags.matching(".{1,255}");
+  private static final Predicate<String> CATEGORY = Tags.matching("[ -~]{1,255}");
 
   /** Of 10,000, with room for the event id. */
   private static final int MAX_ARGUMENT_BYTES = 9_900;
@@ -46,7 +46,7 @@ public final class SendGridOptions {
     ObjectNode options = header.readOrEmpty();
     if (message.value(Tags.TAG) != null) {
       tags(options, message)
-          .tagsWithin(MAX_CATEGORIES, CATEGORY.and(JsonHeader::fitsALine))
+          .tagsWithin(MAX_CATEGORIES, CATEGORY)
           .forEach(options.putArray("category")::add);
       header = new JsonHeader(header.set(options), HEADER);
     }

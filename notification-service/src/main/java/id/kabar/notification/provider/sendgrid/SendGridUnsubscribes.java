@@ -21,10 +21,12 @@ public final class SendGridUnsubscribes {
   private static final String GROUP_URL =
       "asm_(group_unsubscribe|global_unsubscribe|preferences)_(raw_)?url";
 
-  /** A bracket before a parenthesis is a link in Markdown. */
+  /** Brackets before a URL or a reference are the label of a link, as in Markdown. */
   private static final Predicate<String> HAS_PLACEHOLDER =
       Pattern.compile(
-              "(?i)" + GROUP_URL + "|(\\[|\\{\\{\\{)unsubscribe(_preferences)?(](?!\\()|}}})")
+              "(?i)"
+                  + GROUP_URL
+                  + "|(\\[|\\{\\{\\{)unsubscribe(_preferences)?(](?![(\\[:]| ?(<?http|<a ))|}}})")
           .asPredicate();
 
   private static final Pattern ESCAPED = Pattern.compile("&lt;(%" + GROUP_URL + "%)&gt;");
@@ -53,7 +55,7 @@ public final class SendGridUnsubscribes {
 
   private static boolean hasOwnRule(RawMessage message) {
     ObjectNode options = new JsonHeader(message, SendGridOptions.HEADER).readOrEmpty();
-    return options.hasNonNull("asm_group_id")
+    return !options.path("asm_group_id").asString("").matches("0?") // as an unset setting yields
         || options.path("filters").propertyNames().stream().anyMatch(it -> it.startsWith("bypass_"))
         || SendGridOptions.isOn(options.at("/filters/subscriptiontrack/settings/enable"));
   }

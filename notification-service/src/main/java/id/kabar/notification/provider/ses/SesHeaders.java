@@ -24,7 +24,7 @@ public final class SesHeaders {
   /** SES's SMTP server takes "news; topic=tea", and Symfony and Laravel the longer names. */
   private static final Pattern LIST_AND_TOPIC =
       Pattern.compile(
-          "(?i)(?:contactListName *= *)?([^\\s;=]+) *;? *(?:(?<=[; ])topic(?:Name)? *= *([^\\s;=]+);?)?");
+          "(?i)(?:contactListName *= *)?([^\\s;=]+) *+;? *+(?:(?<=[; ])topic(?:Name)? *= *([^\\s;=]+);?)?");
 
   private static final int MAX_TAGS = 49;
   private static final Predicate<String> WORD = Tags.matching("[\\w-]{1,256}");

@@ -136,7 +136,7 @@ class PostmarkProviderTest extends ProviderContract {
     String headers =
         "X-Tag: b\nX-PM-Tag: a\nX-Metadata-%s: 1\nX-PM-Metadata-long: %s\nX-PM-Metadata-A: 1\n"
                 .formatted("n".repeat(21), "v".repeat(81))
-            + "abcdefghij".replaceAll(".", "X-Metadata-$0: 2\n");
+            + "abcdefghij".replaceAll("\\w", "X-Metadata-$0: 2\n");
 
     JsonNode request = requestFor(GivenMime.email(headers + "\nHalo"));
 
@@ -156,6 +156,18 @@ class PostmarkProviderTest extends ProviderContract {
 
     assertThat(request.path("TrackLinks").asString("")).isEqualTo(links);
     assertThat(request.path("TrackOpens").booleanValue()).isEqualTo(!confidential);
+  }
+
+  @Test
+  void takesTheReplyAddressesThatFit() {
+    String three = "abc".replaceAll("\\w", "N".repeat(100) + " <$0@example.com>,");
+
+    JsonNode request = requestFor(GivenMime.email("Reply-To: " + three + "\n\nHalo"));
+
+    assertThat(request.path("ReplyTo").asString()).endsWith("<b@example.com>");
+    assertThat(request.path("Headers"))
+        .contains(tree("{'Name': 'X-Further-Reply-To', 'Value': 'c@example.com'}"));
+    assertThat(warnings).hasSize(1);
   }
 
   @Test

@@ -204,6 +204,8 @@ class SendGridProviderTest extends ProviderContract {
       {}                                         | <%asm_global_unsubscribe_url%>    |
       {}                                         | [Unsubscribe_Preferences]         |
       {}                                         | [Unsubscribe](https://a.example)  | {"bypass_unsubscribe_management":{"enable":true}}
+      {}                                         | [Unsubscribe] https://a.example   | {"bypass_unsubscribe_management":{"enable":true}}
+      {"asm_group_id": 0}                                                     | a    | {"bypass_unsubscribe_management":{"enable":true}}
       {"asm_group_id": null, "category": "a"}                                 | a    | {"bypass_unsubscribe_management":{"enable":true}}
       {"filters": {"subscriptiontrack": {"settings": {"enable": 0}}}}         | a    | {"bypass_unsubscribe_management":{"enable":true}}
       {"filters": {"bypass_list_management": {"settings": {"enable": 0}}}}    | a    | {"bypass_list_management":{"enable":false}}
@@ -264,7 +266,7 @@ class SendGridProviderTest extends ProviderContract {
         "{'send_at': 1}",
         "{'asm_group_id': 0}",
         "{'ip_pool': 'a'}",
-        "{'category': [{}]}",
+        "{'category': [{}, 'é']}",
         "{'filters': {'templates': {}}}"
       })
   void dropsAnOptionThatItCannotPassOn(String options) {
@@ -278,8 +280,8 @@ class SendGridProviderTest extends ProviderContract {
   @Test
   void keepsTagsMetadataAndReplyAddressesWithinTheLimits() {
     String headers =
-        "aabcdefghijk".replaceAll(".", "X-Tag: $0\n")
-            + "ab".replaceAll(".", "X-Metadata-$0: " + "v".repeat(5_000) + "\n")
+        "aabcdefghijk".replaceAll("\\w", "X-Tag: $0\n")
+            + "ab".replaceAll("\\w", "X-Metadata-$0: " + "v".repeat(5_000) + "\n")
             + "X-Metadata-c: 1\nReply-To: a@example.com, A@example.com, B <b@example.com>\n";
 
     JsonNode request = requestFor(GivenMime.email(headers + "\nHalo"));
