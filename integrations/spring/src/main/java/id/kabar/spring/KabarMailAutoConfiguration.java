@@ -2,16 +2,16 @@ package id.kabar.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.mail.MailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 
@@ -25,44 +25,44 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
       "org.springframework.boot.actuate.autoconfigure.mail.MailHealthContributorAutoConfiguration",
       "org.springframework.boot.mail.autoconfigure.MailHealthContributorAutoConfiguration"
     })
-@ConditionalOnBooleanProperty(name = "kabar.mail.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(KabarMailSettings.class)
 public final class KabarMailAutoConfiguration {
 
+  /** Also exists if the starter is disabled, so that the beans that use it still start. */
   @Bean
-  static TransactionPhases kabarTransactionPhases() {
-    return new TransactionPhases();
+  EmailStatuses kabarEmailStatuses(ObjectProvider<Databases> databases) {
+    return new EmailStatuses(databases);
   }
 
-  @Bean
-  static SenderReplacement kabarSenderReplacement(BeanFactory beans) {
-    return new SenderReplacement(beans);
-  }
+  @Configuration(proxyBeanMethods = false)
+  // Spring Boot 3.4 lacks @ConditionalOnBooleanProperty, and would ignore it.
+  @ConditionalOnProperty(name = "kabar.mail.enabled", havingValue = "true", matchIfMissing = true)
+  @Conditional(SupportedSpringBoot.class)
+  @EnableConfigurationProperties(KabarMailSettings.class)
+  @Import(OutboxConfiguration.class)
+  static final class Enabled {
 
-  /** Spring Boot defines a sender only if a mail server is configured. */
-  @Bean
-  @ConditionalOnMissingBean(MailSender.class)
-  JavaMailSenderImpl mailSender() {
-    var sender = new JavaMailSenderImpl();
-    sender.setDefaultEncoding(UTF_8.name());
-    return sender;
-  }
+    @Bean
+    static TransactionPhases kabarTransactionPhases() {
+      return new TransactionPhases();
+    }
 
-  @Bean
-  Payloads kabarPayloads(KabarMailSettings settings, ObjectProvider<EmailLabeler> labeler) {
-    return new Payloads(settings.salt(), labeler);
-  }
+    @Bean
+    static SenderReplacement kabarSenderReplacement(BeanFactory beans) {
+      return new SenderReplacement(beans);
+    }
 
-  @Bean
-  @Lazy(false) // on H2, creating the table would commit the first sender's transaction
-  @DependsOnDatabaseInitialization
-  Outbox kabarOutbox(KabarMailSettings settings, BeanFactory beans, TransactionPhases phases) {
-    String name = settings.dataSource();
-    var outbox =
-        new Outbox(
-            name == null ? beans.getBean(DataSource.class) : beans.getBean(name, DataSource.class),
-            phases);
-    outbox.createIfInMemory();
-    return outbox;
+    /** Spring Boot defines a sender only if a mail server is configured. */
+    @Bean
+    @ConditionalOnMissingBean(MailSender.class)
+    JavaMailSenderImpl mailSender() {
+      var sender = new JavaMailSenderImpl();
+      sender.setDefaultEncoding(UTF_8.name());
+      return sender;
+    }
+
+    @Bean
+    UnprotectedSends kabarUnprotectedSends(KabarMailSettings settings, TransactionPhases phases) {
+      return new UnprotectedSends(phases, settings.requireTransaction());
+    }
   }
 }

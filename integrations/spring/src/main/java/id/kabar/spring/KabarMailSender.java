@@ -17,11 +17,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.mail.MailSendException;
 import org.springframework.mail.SimpleMailMessage;
@@ -29,8 +29,8 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
 
 /**
  * Writes emails to the outbox. It keeps the settings of the sender that it replaces, whose mail
- * server is the fallback for an email that is too large. It is not final, so that Spring can proxy
- * it.
+ * server takes an email that is too large, and all emails in direct mode. It is not final, so that
+ * Spring can proxy it.
  */
 class KabarMailSender extends JavaMailSenderImpl {
 
@@ -44,14 +44,16 @@ class KabarMailSender extends JavaMailSenderImpl {
   private static final int MAX_HEADER_BYTES = 256 * 1024;
   private static final String TOO_LARGE =
       "Kabar cannot take this email: it exceeds 7 MiB, or its headers 256 KiB.";
+  private static final String DIRECT_WITHOUT_SERVER =
+      "kabar.mail.direct needs a mail server. Set spring.mail.host.";
 
-  private final Supplier<Payloads> payloads;
-  private final Supplier<Outbox> outbox;
+  // Beans are resolved on use, so that a sender does not come to depend on the database's beans.
+  private final BeanFactory beans;
+  private final boolean direct;
 
-  KabarMailSender(
-      JavaMailSenderImpl replaced, Supplier<Payloads> payloads, Supplier<Outbox> outbox) {
-    this.payloads = payloads;
-    this.outbox = outbox;
+  KabarMailSender(JavaMailSenderImpl replaced, BeanFactory beans, boolean direct) {
+    this.beans = beans;
+    this.direct = direct;
     BeanUtils.copyProperties(replaced, this, "session");
     setSession(replaced.getSession()); // last, because setting the properties discards the session
   }
@@ -67,6 +69,10 @@ class KabarMailSender extends JavaMailSenderImpl {
   }
 
   private <T> void sendEach(T[] messages, Conversion<T> conversion) {
+    boolean inTransaction = direct ? isCommitPending() : outbox().joinsTransaction();
+    if (!inTransaction && messages.length > 0) {
+      beans.getBean(UnprotectedSends.class).report();
+    }
     Map<Object, Exception> failures = new LinkedHashMap<>();
     for (T message : messages) {
       try {
@@ -87,15 +93,16 @@ class KabarMailSender extends JavaMailSenderImpl {
       throw new MessagingException("The email has no recipient.");
     }
     byte[] mime = email.toBytes();
-    if (fits(mime)) {
-      outbox.get().add(payloads.get().of(email, mime));
+    if (direct) {
+      requireMailServer(DIRECT_WITHOUT_SERVER);
+    } else if (fits(mime)) {
+      outbox().add(beans.getBean(Payloads.class).of(email, mime));
       return;
+    } else {
+      requireMailServer(TOO_LARGE + " Set spring.mail.host as a fallback.");
+      log.warn(TOO_LARGE + " Using the fallback mail server.");
     }
-    if (!hasMailServer()) {
-      throw new MessagingException(TOO_LARGE + " Set spring.mail.host as a fallback.");
-    }
-    log.warn(TOO_LARGE + " Using the fallback mail server.");
-    if (outbox.get().isCommitPending()) {
+    if (isCommitPending()) {
       registerSynchronization(new DeferredSend(() -> sendDirectly(mime, email.recipients())));
     } else {
       sendDirectly(mime, email.recipients());
@@ -112,10 +119,20 @@ class KabarMailSender extends JavaMailSenderImpl {
         && withCrlf.indexOf("\r\n\r\n") + 2 <= MAX_HEADER_BYTES;
   }
 
-  private boolean hasMailServer() {
-    return hasText(getHost())
-        || Stream.of("mail.host", "mail.smtp.host", "mail.smtps.host")
-            .anyMatch(name -> hasText(getSession().getProperty(name)));
+  private Outbox outbox() {
+    return beans.getBean(Outbox.class);
+  }
+
+  private boolean isCommitPending() {
+    return beans.getBean(TransactionPhases.class).isCommitPending();
+  }
+
+  private void requireMailServer(String message) throws MessagingException {
+    if (!hasText(getHost())
+        && Stream.of("mail.host", "mail.smtp.host", "mail.smtps.host")
+            .noneMatch(name -> hasText(getSession().getProperty(name)))) {
+      throw new MessagingException(message);
+    }
   }
 
   private void sendDirectly(byte[] mime, List<String> recipients) throws MessagingException {
@@ -124,7 +141,7 @@ class KabarMailSender extends JavaMailSenderImpl {
       if (OutgoingEmail.isWellFormed(recipient)) {
         envelope.add(new InternetAddress(recipient));
       } else {
-        log.warn("The fallback omits a recipient whose address is malformed.");
+        log.warn("Omitting a recipient whose address is malformed.");
       }
     }
     try (Transport transport = connectTransport()) {
@@ -136,8 +153,13 @@ class KabarMailSender extends JavaMailSenderImpl {
   /** Checks the table instead of the mail server, for Actuator and spring.mail.test-connection. */
   @Override
   public void testConnection() throws MessagingException {
+    if (direct) {
+      requireMailServer(DIRECT_WITHOUT_SERVER);
+      super.testConnection();
+      return;
+    }
     try {
-      outbox.get().checkTable();
+      outbox().checkTable();
     } catch (DataAccessException failure) {
       throw new MessagingException("Failed to read the table kabar_outbox", failure);
     }

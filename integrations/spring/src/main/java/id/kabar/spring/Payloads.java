@@ -1,6 +1,7 @@
 package id.kabar.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.springframework.util.StringUtils.hasText;
 
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -12,6 +13,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -27,6 +29,7 @@ final class Payloads {
 
   private final SecretKeySpec salt;
   private final ObjectProvider<EmailLabeler> labelers;
+  private final DistinctWarnings warnings = new DistinctWarnings(log);
 
   Payloads(String salt, ObjectProvider<EmailLabeler> labelers) {
     this.salt = new SecretKeySpec(salt.getBytes(UTF_8), "HmacSHA256");
@@ -34,7 +37,7 @@ final class Payloads {
   }
 
   /** Each payload contains the whole email, so they are built one at a time. */
-  Iterable<String> of(OutgoingEmail email, byte[] mime) throws MessagingException {
+  Rows of(OutgoingEmail email, byte[] mime) throws MessagingException {
     MimeMessage message = email.message();
     EmailLabels labels = labels(message);
     String key = header(message, "Key", labels.key());
@@ -43,9 +46,10 @@ final class Payloads {
     }
     boolean secret =
         !header(message, "Secret", String.valueOf(labels.secret())).matches("(?i)0|false|no");
+    String reference = header(message, "Reference", labels.reference());
     String shared =
         field("kind", header(message, "Kind", labels.kind()))
-            + field("reference", header(message, "Reference", labels.reference()))
+            + field("reference", reference)
             + field("customerEmail", header(message, "Customer", null))
             + field("brand", header(message, "Brand", null))
             + (secret ? "\"secret\":true," : "")
@@ -54,12 +58,18 @@ final class Payloads {
     for (String to : email.recipients()) {
       recipients.putIfAbsent(key + "-" + hash(key, to), to);
     }
-    return () ->
-        recipients.entrySet().stream()
-            .map(
-                row ->
-                    "{" + field("key", row.getKey()) + field("to", row.getValue()) + shared + "}")
-            .iterator();
+    Iterable<String> payloads =
+        () ->
+            recipients.entrySet().stream()
+                .map(
+                    row ->
+                        "{"
+                            + field("key", row.getKey())
+                            + field("to", row.getValue())
+                            + shared
+                            + "}")
+                .iterator();
+    return new Rows(payloads, reference);
   }
 
   private EmailLabels labels(MimeMessage message) throws MessagingException {
@@ -73,10 +83,20 @@ final class Payloads {
     if (labels == null) {
       return EmailLabels.NONE;
     }
+    if (header(message, "Key", null).isEmpty()) {
+      return labels;
+    }
     // Another kind or reference would change the identity of an email that has its own key.
-    return header(message, "Key", null).isEmpty()
-        ? labels
-        : new EmailLabels(null, null, null, labels.secret());
+    if ((hasText(labels.kind()) && header(message, "Kind", null).isEmpty())
+        || (hasText(labels.reference()) && header(message, "Reference", null).isEmpty())) {
+      warnings.warn(
+          "Kabar ignores the EmailLabeler's kind ("
+              + Objects.toString(labels.kind(), "none")
+              + ") and reference for an email with X-Kabar-Key, and support cannot find it without a"
+              + " reference. Return the key from the EmailLabeler instead, or set X-Kabar-Kind and"
+              + " X-Kabar-Reference too.");
+    }
+    return new EmailLabels(null, null, null, labels.secret());
   }
 
   /** Returns the text of an X-Kabar header, else the label, else an empty string. */

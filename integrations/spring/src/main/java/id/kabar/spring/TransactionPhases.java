@@ -1,6 +1,10 @@
 package id.kabar.spring;
 
 import static org.springframework.transaction.support.TransactionSynchronizationManager.getResource;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.getSynchronizations;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.isActualTransactionActive;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.isCurrentTransactionReadOnly;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.isSynchronizationActive;
 import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
 
 import java.util.ArrayList;
@@ -40,6 +44,16 @@ final class TransactionPhases
   Phase current(DataSource dataSource) {
     Object holder = getResource(dataSource);
     return holder == null ? Phase.NONE : phases.getOrDefault(holder, Phase.NONE);
+  }
+
+  /** Whether the thread is in a writable transaction, on any database. */
+  boolean isCommitPending() {
+    return isActualTransactionActive()
+        && isSynchronizationActive()
+        && !isCurrentTransactionReadOnly()
+        && getSynchronizations().stream()
+            .noneMatch(
+                each -> each instanceof EndRecorder end && phases.get(end.holder) == Phase.ENDED);
   }
 
   @Override

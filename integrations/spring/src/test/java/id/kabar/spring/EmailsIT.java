@@ -158,6 +158,57 @@ class EmailsIT {
   }
 
   @Test
+  void warnsOnceIfAKeyHeaderDiscardsTheLabels() throws Exception {
+    labeler.set(email -> EmailLabels.ofKind("invoice").withReference("1042"));
+
+    shop.sender()
+        .send(email(), email("X-Kabar-Key: 1", "X-Kabar-Kind: own", "X-Kabar-Reference: 7"));
+    assertThat(shop.log()).doesNotContain("Kabar ignores");
+
+    shop.sender().send(email("X-Kabar-Key: 2"), email("X-Kabar-Key: 3"));
+    assertThat(shop.log()).containsOnlyOnce("Kabar ignores the EmailLabeler's kind (invoice)");
+  }
+
+  @Test
+  void retriedCodeRepeatsTheKeyOfTheReadmesLabeler() {
+    labeler.set(new ReadmeExamples(shop.jdbc(), shop.sender()).emailLabeler());
+
+    shop.commit(() -> shop.send(ANI));
+    shop.commit(() -> shop.send(ANI));
+
+    assertThat(shop.fields("key")).hasSize(2).containsOnly(shop.fields("key").get(0));
+    assertThat(shop.context.getBean(EmailStatuses.class).of(" 1042")).hasSize(2);
+    assertThat(shop.context.getBean(EmailStatuses.class).of("1043")).isEmpty();
+  }
+
+  @Test
+  void directModeSendsAfterTheCommitWithoutSaltTableOrHeaders() throws Exception {
+    MimeMessage email = email("X-Kabar-Kind: receipt");
+    try (var direct =
+        new Shop(
+            "kabar.mail.direct=true",
+            "kabar.mail.salt=",
+            "kabar.mail.initialize-schema=never",
+            "spring.mail.test-connection=true",
+            "spring.mail.host=" + shop.sender().getHost(),
+            "spring.mail.port=" + shop.sender().getPort())) {
+      Runnable send = () -> direct.sender().send(email);
+
+      direct.rollBack(send);
+      direct.commit(
+          () -> {
+            send.run();
+            direct.context.publishEvent(send);
+            assertThat(mailServer.getMessages()).isEmpty();
+          });
+      send.run();
+
+      assertThat(mailServer.getMessages()).hasSize(3);
+      assertThat(received()).contains("Your order 1042").doesNotContain("X-Kabar");
+    }
+  }
+
+  @Test
   void headersApplyIfTheLabelerThrows() throws Exception {
     labeler.set(
         email -> {

@@ -6,19 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootVersion;
-import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.mail.javamail.MimeMailMessage;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** What adding the jar does to differently configured applications. */
 @Tag("slow")
@@ -59,6 +61,19 @@ class InstallationIT {
   }
 
   @Test
+  void readmeShowsTheTestedMigrationAndKey() throws Exception {
+    Path sources = Path.of("src/test/java/id/kabar/spring");
+    String tested =
+        Files.readString(sources.resolve("V7__Kabar_outbox.java"))
+            + Files.readString(sources.resolve("ReadmeExamples.java"));
+    String[] examples = Files.readString(Path.of("README.md")).split("```java", -1);
+
+    assertThat(Stream.of(examples).skip(2).map(text -> text.split("```", 2)[0]))
+        .isNotEmpty()
+        .allSatisfy(example -> assertThat(tested).containsIgnoringWhitespaces(example));
+  }
+
+  @Test
   void readmeExamplesSendUnlessTheyAreRolledBack() {
     try (var shop = new Shop(beans -> beans.registerBean(ReadmeExamples.class))) {
       shop.jdbc().execute("create table orders (id bigint, paid boolean)");
@@ -68,12 +83,13 @@ class InstallationIT {
       shop.rollBack(() -> examples.pay(1043, "citra@example.com"));
 
       assertThat(shop.fields("to")).containsExactly(ANI, "budi@example.com");
+      assertThat(shop.log()).doesNotContain("cannot protect");
     }
   }
 
   @Test
-  void needsNoMailServerExceptForALargeEmail() {
-    try (var shop = new Shop()) {
+  void needsNoSaltInMemoryAndNoMailServerExceptForALargeEmail() {
+    try (var shop = new Shop("kabar.mail.salt=")) {
       SimpleMailMessage largeWithCrlf = Shop.receipt(ANI);
       largeWithCrlf.setText("xxxx\n".repeat(1_400_000));
       SimpleMailMessage largeHeaders = Shop.receipt(ANI);
@@ -84,7 +100,7 @@ class InstallationIT {
       assertThatThrownBy(() -> shop.sender().send(largeWithCrlf, largeHeaders))
           .hasMessageContaining("Set spring.mail.host");
       assertThat(shop.fields("to")).containsExactly(ANI);
-      assertThat(mailHealth(shop)).startsWith("UP");
+      assertThat(shop.health("mail")).startsWith("UP");
     }
   }
 
@@ -95,16 +111,16 @@ class InstallationIT {
             "spring.mail.host=127.0.0.1",
             "spring.mail.protocol=none",
             "spring.mail.test-connection=true")) {
-      assertThat(mailHealth(shop)).startsWith("UP");
+      assertThat(shop.health("mail")).startsWith("UP");
 
       shop.jdbc().execute("drop table kabar_outbox");
 
-      assertThat(mailHealth(shop)).startsWith("DOWN").contains("kabar_outbox");
+      assertThat(shop.health("mail")).startsWith("DOWN").contains("kabar_outbox");
     }
   }
 
   @Test
-  void replacesTheApplicationsOwnSenderAndWarnsOfASubclass() {
+  void replacesTheApplicationsOwnSenderUnlessExemptAndWarnsOfASubclass() {
     var own = new JavaMailSenderImpl();
     own.setProtocol("none");
     own.getJavaMailProperties().setProperty("mail.smtp.auth", "true");
@@ -113,14 +129,19 @@ class InstallationIT {
             beans -> {
               beans.registerBean("billing", JavaMailSender.class, () -> own);
               beans.registerBean("custom", JavaMailSender.class, () -> new JavaMailSenderImpl() {});
-            })) {
+              beans.registerBean("alerts", JavaMailSender.class, JavaMailSenderImpl::new);
+            },
+            "kabar.mail.exempt-senders=alerts,typo")) {
       var billing = shop.context.getBean("billing", JavaMailSenderImpl.class);
 
       billing.send(email -> Shop.receipt(ANI).copyTo(new MimeMailMessage(email)));
 
       assertThat(shop.fields("to")).containsExactly(ANI);
       assertThat(billing.getSession().getProperty("mail.smtp.auth")).isEqualTo("true");
-      assertThat(shop.log()).contains("'custom' has its own class").doesNotContain("'billing'");
+      assertThat(shop.log())
+          .contains("'custom' has its own class", "'typo'")
+          .doesNotContain("'billing'", "'alerts'");
+      assertThat(shop.context.getBean("alerts")).isExactlyInstanceOf(JavaMailSenderImpl.class);
     }
   }
 
@@ -141,12 +162,29 @@ class InstallationIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "${UNSET_SALT}"})
-  void doesNotStartWithoutASalt(String salt) {
-    assertThatThrownBy(() -> new Shop("kabar.mail.salt=" + salt).close())
-        .rootCause()
-        .hasMessageStartingWith("Set kabar.mail.salt");
+  @Test
+  void namesAnUnsupportedSpringBoot() {
+    assertThatThrownBy(() -> SupportedSpringBoot.require("3.4.13"))
+        .hasMessageContainingAll("3.5 or later", "3.4.13", "kabar.mail.enabled=false");
+  }
+
+  @Test
+  void requireTransactionRejectsEveryOtherSend() {
+    try (var shop = new Shop("kabar.mail.require-transaction=true", "kabar.mail.direct=off")) {
+      Runnable rejected =
+          () ->
+              assertThatThrownBy(() -> shop.send("budi@example.com"))
+                  .isInstanceOf(IllegalTransactionStateException.class);
+      TransactionTemplate readOnly = shop.transaction();
+      readOnly.setReadOnly(true);
+
+      rejected.run();
+      readOnly.executeWithoutResult(status -> rejected.run());
+      shop.commit(() -> shop.context.publishEvent(rejected));
+      shop.commit(() -> shop.send(ANI));
+
+      assertThat(shop.fields("to")).containsExactly(ANI);
+    }
   }
 
   @Test
@@ -154,13 +192,7 @@ class InstallationIT {
     try (var shop =
         new Shop("kabar.mail.enabled=false", "kabar.mail.salt=", "spring.mail.host=127.0.0.1")) {
       assertThat(shop.sender()).isExactlyInstanceOf(JavaMailSenderImpl.class);
+      assertThat(shop.context.getBean(EmailStatuses.class).of(1042)).isEmpty();
     }
-  }
-
-  /** An expression, because the health types have different packages in Spring Boot 3 and 4. */
-  private static String mailHealth(Shop shop) {
-    return new SpelExpressionParser()
-        .parseExpression("health().toString()")
-        .getValue(shop.context.getBean("mailHealthContributor"), String.class);
   }
 }

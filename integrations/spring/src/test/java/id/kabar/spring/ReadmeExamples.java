@@ -1,13 +1,16 @@
 package id.kabar.spring;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
-/** The first Java example of Kabar's README, and that of the starter's. */
+/** The first Java example of Kabar's README, and those of the starter's. */
 class ReadmeExamples {
 
   private final JdbcTemplate jdbc;
@@ -29,13 +32,24 @@ class ReadmeExamples {
   }
 
   @Bean
-  ApplicationRunner firstEmail(JavaMailSender mailSender) {
+  ApplicationRunner firstEmail(JavaMailSender mailSender, TransactionTemplate transaction) {
     return arguments -> {
       var email = new SimpleMailMessage();
       email.setTo("ani@example.com");
       email.setSubject("Hello");
       email.setText("It works.");
-      mailSender.send(email);
+      transaction.executeWithoutResult(status -> mailSender.send(email));
+    };
+  }
+
+  @Bean
+  EmailLabeler emailLabeler() {
+    Pattern receipt = Pattern.compile("Your order (\\d+)");
+    return email -> {
+      Matcher subject = receipt.matcher(String.valueOf(email.getSubject()));
+      return subject.matches()
+          ? EmailLabels.ofKind("receipt").withReference(subject.group(1)).withKey(subject.group(1))
+          : EmailLabels.NONE;
     };
   }
 }

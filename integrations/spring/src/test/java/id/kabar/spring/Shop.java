@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
@@ -12,6 +13,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
@@ -45,7 +47,9 @@ final class Shop implements AutoCloseable {
   }
 
   final ConfigurableApplicationContext context;
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+  // Shared, because Spring Boot resets the logging when another application starts.
+  private static final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
   Shop(String... properties) {
     this(beans -> {}, properties);
@@ -57,6 +61,9 @@ final class Shop implements AutoCloseable {
             .properties(
                 "kabar.mail.salt=pepper",
                 "spring.main.banner-mode=off",
+                "spring.flyway.enabled=false",
+                "spring.liquibase.enabled=false",
+                "management.health.diskspace.enabled=false",
                 "spring.data.jpa.repositories.enabled=false",
                 "spring.autoconfigure.exclude="
                     + "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration,"
@@ -64,7 +71,10 @@ final class Shop implements AutoCloseable {
             .properties(properties)
             .initializers(
                 starting -> {
+                  log.list = new CopyOnWriteArrayList<>();
                   log.start();
+                  ((Logger) LoggerFactory.getLogger("org.springframework.boot.diagnostics"))
+                      .addAppender(log);
                   ((Logger) LoggerFactory.getLogger("id.kabar.spring")).addAppender(log);
                   beans.accept((GenericApplicationContext) starting);
                 })
@@ -131,6 +141,22 @@ final class Shop implements AutoCloseable {
 
   List<String> fields(String name) {
     return rows().stream().map(row -> row.path(name).asString("")).toList();
+  }
+
+  String health(String component) {
+    return askActuator(
+        "{healthForPath('" + component + "')}.![status.code + ' ' + details.toString()][0]");
+  }
+
+  String overallHealth() {
+    return askActuator("health().status.code");
+  }
+
+  /** An expression, because the health types have different packages in Spring Boot 3 and 4. */
+  private String askActuator(String expression) {
+    return new SpelExpressionParser()
+        .parseExpression(expression)
+        .getValue(context.getBean("healthEndpoint"), String.class);
   }
 
   String log() {

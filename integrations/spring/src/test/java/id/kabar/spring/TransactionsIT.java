@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,6 +194,19 @@ class TransactionsIT {
         });
 
     assertRows(ANI);
+    assertThat(shop.log()).contains("in a read-only transaction", "sendsFromAReadOnlyTransaction");
+  }
+
+  @Test
+  void logsEachCallerOutsideATransactionOnce() {
+    for (int i = 0; i < 2; i++) {
+      shop.send(ANI);
+      shop.send(BUDI);
+      shop.commit(() -> shop.send(ANI));
+    }
+
+    assertThat(Pattern.compile("Kabar cannot protect").matcher(shop.log()).results()).hasSize(2);
+    assertThat(shop.log()).contains("outside a transaction", "logsEachCaller").doesNotContain(ANI);
   }
 
   @Test

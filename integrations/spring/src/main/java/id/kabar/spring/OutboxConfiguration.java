@@ -1,0 +1,88 @@
+package id.kabar.spring;
+
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
+
+/** The beans that use the table, which direct mode does not need. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnExpression(
+    "!'${kabar.mail.direct:false}'") // also converts "off", as the setting does
+@Import(DatabaseInitializationDependencyConfigurer.class)
+@Lazy(false) // a wrong setup must stop the startup, not the first email
+final class OutboxConfiguration {
+
+  private static final Log log = LogFactory.getLog(OutboxConfiguration.class);
+
+  /** Creates the table after the migrations, because Flyway rejects a schema that is not empty. */
+  @Bean
+  @DependsOnDatabaseInitialization
+  Databases kabarDatabases(KabarMailSettings settings, BeanFactory beans) throws SQLException {
+    String name = settings.dataSource();
+    var databases =
+        new Databases(
+            name == null ? beans.getBean(DataSource.class) : beans.getBean(name, DataSource.class));
+    boolean inMemory = databases.areInMemory();
+    if (inMemory) {
+      log.warn(
+          "Kabar cannot read an in-memory database, so emails stay in kabar_outbox. To send them"
+              + " through spring.mail.host, set kabar.mail.direct=true.");
+    }
+    boolean initialize =
+        switch (settings.initializeSchema()) {
+          case ALWAYS -> true;
+          case EMBEDDED -> inMemory;
+          case NEVER -> false;
+        };
+    if (initialize) {
+      for (DataSource database : databases.byName().values()) {
+        KabarSchema.initialize(database);
+      }
+    }
+    return databases;
+  }
+
+  @Bean
+  Payloads kabarPayloads(
+      KabarMailSettings settings, Databases databases, ObjectProvider<EmailLabeler> labeler) {
+    return new Payloads(settings.saltFor(databases), labeler);
+  }
+
+  @Bean
+  Outbox kabarOutbox(Databases databases, TransactionPhases phases) {
+    return new Outbox(databases.dataSource(), phases);
+  }
+
+  @Bean
+  @ConditionalOnBooleanProperty(name = "kabar.mail.check-table", matchIfMissing = true)
+  TableCheck kabarTableCheck(Databases databases, ListableBeanFactory beans) {
+    return new TableCheck(databases, beans);
+  }
+
+  @Bean
+  WaitingEmails kabarWaitingEmails(Databases databases) {
+    return new WaitingEmails(databases);
+  }
+
+  @Bean
+  @ConditionalOnExpression(
+      "${management.health.kabar.enabled:${management.health.defaults.enabled:true}}")
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE) // Spring creates it early to learn its type
+  static OutboxHealth<?> kabarHealthIndicator(ObjectProvider<WaitingEmails> waiting) {
+    return OutboxHealth.of(waiting);
+  }
+}

@@ -1,0 +1,327 @@
+package id.kabar.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.PostgresServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import liquibase.integration.spring.SpringLiquibase;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.init.ScriptUtils;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/** How the starter creates, checks and reads the table on PostgreSQL. */
+@Tag("slow")
+class TableIT {
+
+  private static final String ANI = "ani@example.com";
+  private static final String OVERDUE =
+      "insert into %s (type, created_at) values ('email', now() - interval '301 seconds')";
+
+  private static PostgresServer postgres;
+  private static DataSource database;
+  private static JdbcTemplate sql;
+  private static Shop shop;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    postgres = new PostgresServer(folder, Ports.free(), folder.resolve("postgres.log"));
+    postgres.diesWithThisJvm();
+    postgres.start();
+    database = connect("postgres", "public");
+    sql = new JdbcTemplate(database);
+    shop = shopOn(database, beans -> {}, "kabar.mail.initialize-schema=always");
+    assertThat(shop.rows()).isEmpty();
+    await().until(() -> shop.health("kabar").startsWith("UP"));
+  }
+
+  @AfterAll
+  static void stop() {
+    shop.close();
+    postgres.stop();
+  }
+
+  @BeforeEach
+  void reset() throws SQLException {
+    sql.execute("drop schema public cascade; create schema public");
+    KabarSchema.initialize(database);
+    shop.reset();
+  }
+
+  @Test
+  void missingTableStopsTheStartupUnlessTheCheckIsOff() {
+    sql.execute("drop table kabar_outbox");
+
+    assertThatThrownBy(() -> shopOn(database, beans -> {}).close())
+        .isInstanceOf(StartupFailure.class);
+
+    assertThat(shop.log())
+        .contains(
+            "APPLICATION FAILED TO START",
+            "kabar.mail.initialize-schema",
+            "kabar.mail.data-source");
+    assertThatCode(() -> shopOn(database, beans -> {}, "kabar.mail.check-table=false").close())
+        .doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "${UNSET_SALT}"})
+  void doesNotStartWithoutASalt(String salt) {
+    assertThatThrownBy(() -> shopOn(database, beans -> {}, "kabar.mail.salt=" + salt).close())
+        .rootCause()
+        .hasMessageContaining("Set kabar.mail.salt");
+  }
+
+  @Test
+  void roleThatCanOnlyInsertSendsWithAWarningAndUnknownHealth() {
+    sql.execute(
+        """
+        create user writer password 'postgres';
+        grant usage on schema public to writer;
+        grant insert (type, payload) on kabar_outbox to writer
+        """);
+    try (var writer = shopOn(connect("writer", "public"), beans -> {})) {
+      writer.commit(() -> writer.send(ANI));
+      checkWaiting(writer);
+      checkWaiting(writer);
+
+      assertThat(shop.fields("reference")).containsExactly("1042");
+      assertThat(writer.log())
+          .contains("Failed to check that")
+          .containsOnlyOnce("Failed to check for");
+      assertThat(writer.health("kabar")).startsWith("UNKNOWN").contains("permission denied");
+    }
+  }
+
+  @Test
+  void startupWaitsForAsynchronousLiquibase() {
+    sql.execute("drop table kabar_outbox");
+    var liquibase = new AsyncLiquibase();
+
+    try (var migrated =
+        shopOn(database, beans -> beans.registerBean(SpringLiquibase.class, () -> liquibase))) {
+      liquibase.migration.join();
+      migrated.send(ANI);
+    }
+    sql.execute("delete from databasechangelog");
+    liquibase.setClearCheckSums(true); // also bypasses Liquibase's cache
+    liquibase.migrate();
+
+    assertThat(statuses()).hasSize(1);
+    assertThat(sql.queryForList("select exectype from databasechangelog", String.class))
+        .containsExactly("MARK_RAN");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void flywayRunsEveryMigrationWithOrWithoutTheTable(boolean exists, @TempDir Path folder)
+      throws Exception {
+    if (!exists) {
+      sql.execute("drop table kabar_outbox");
+    }
+    Files.writeString(folder.resolve("V1__orders.sql"), "create table orders (id bigint)");
+
+    Flyway.configure()
+        .dataSource(database)
+        .baselineOnMigrate(true)
+        .baselineVersion("0")
+        .locations("filesystem:" + folder)
+        .javaMigrations(new V7__Kabar_outbox())
+        .load()
+        .migrate();
+
+    assertThat(sql.queryForList("select 1 from orders, kabar_outbox")).isEmpty();
+  }
+
+  @Test
+  void waitingEmailIsLoggedAndShownWithoutFailingAProbe() {
+    shop.commit(() -> shop.send(ANI));
+    sql.execute("insert into kabar_outbox (type, created_at) values ('refund', '2020-01-01')");
+    checkWaiting(shop);
+    assertThat(shop.health("kabar")).startsWith("UP");
+
+    sql.execute(OVERDUE.formatted("kabar_outbox"));
+    checkWaiting(shop);
+
+    assertThat(shop.health("kabar")).startsWith("WAITING");
+    assertThat(shop.overallHealth()).isEqualTo("UP");
+    assertThat(shop.log()).containsOnlyOnce("[WARN] Emails have waited");
+
+    sql.execute("update kabar_outbox set status = 'done'");
+    checkWaiting(shop);
+    assertThat(shop.health("kabar")).startsWith("UP");
+  }
+
+  @Test
+  void checksEachTenantOfARoutingDataSource() throws Exception {
+    sql.execute("create schema tea");
+    DataSource tea = connect("postgres", "tea");
+    KabarSchema.initialize(tea);
+    sql.execute(OVERDUE.formatted("tea.kabar_outbox"));
+    var routing =
+        new AbstractRoutingDataSource() {
+          @Override
+          protected Object determineCurrentLookupKey() {
+            throw new IllegalStateException("No tenant");
+          }
+        };
+    routing.setTargetDataSources(
+        Map.of("coffee", database, "tea", tea, "new", connect("postgres", "absent")));
+    routing.afterPropertiesSet();
+
+    try (var tenants = shopOn(new LazyConnectionDataSourceProxy(routing), beans -> {})) {
+      await().untilAsserted(() -> assertThat(tenants.health("kabar")).contains("WAITING", "[tea]"));
+      assertThat(tenants.log()).contains("[new], which lack kabar_outbox");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "waiting, , , WAITING, ",
+    "failed, bad address, , REJECTED, bad address",
+    "done, , , ACCEPTED, ",
+    "done, expired, , ACCEPTED, ",
+    "done, erased, , ERASED, ",
+    "done, erased, sent 01, SENT, ",
+    "waiting, , sent 01, SENT, ",
+    "done, , failed 01, FAILED, ",
+    "done, , attention 01 OUTCOME_UNKNOWN, NEEDS_ATTENTION, OUTCOME_UNKNOWN",
+    "done, expired, discarded 01, DISCARDED, ",
+    "done, , erased 01, ERASED, ",
+    "done, , opened 01, UNKNOWN, "
+  })
+  void statusFollowsTheRow(
+      String status, String error, String outcome, EmailState state, String reason) {
+    shop.send(ANI);
+    sql.update(
+        "update kabar_outbox set status = ?, error = ?, outcome = ?, processed_at = 'epoch'",
+        status,
+        error,
+        outcome);
+
+    assertThat(statuses()).containsExactly(new EmailStatus(1, state, Instant.EPOCH, reason));
+  }
+
+  @Test
+  void statusNamesTheMigrationOfAnOlderTableAndKeepsTheTransaction() throws Exception {
+    sql.execute("alter table kabar_outbox drop reference_digest, drop outcome");
+    String migration = "id/kabar/spring/schema/add-reference-postgresql.sql";
+
+    shop.commit(
+        () -> {
+          assertThatThrownBy(TableIT::statuses).hasMessageContaining(migration);
+          assertThat(shop.rows()).isEmpty();
+        });
+    try (Connection connection = database.getConnection()) {
+      ScriptUtils.executeSqlScript(connection, new ClassPathResource(migration));
+      ScriptUtils.executeSqlScript(connection, new ClassPathResource(migration));
+    }
+    shop.send(ANI, "budi@example.com");
+    sql.execute("update kabar_outbox set status = 'done' where id = 1");
+
+    assertThat(statuses())
+        .extracting(EmailStatus::state)
+        .containsExactly(EmailState.UNKNOWN, EmailState.WAITING);
+  }
+
+  @Test
+  void insertsWithoutTheColumnAndTriesItAgainAfterAMinute() throws Exception {
+    var now = new AtomicReference<>(Instant.EPOCH);
+    var inserts = new RowInserts(now::get);
+    var rows = new Rows(List.of("{}"), "1042");
+    sql.execute("alter table kabar_outbox drop reference_digest");
+
+    try (Connection connection = database.getConnection()) {
+      connection.setAutoCommit(false);
+      inserts.insert(connection, rows);
+      connection.commit();
+      sql.execute("alter table kabar_outbox add reference_digest varchar(64)");
+      inserts.insert(connection, rows);
+      now.set(Instant.EPOCH.plusSeconds(61));
+      inserts.insert(connection, rows);
+      connection.commit();
+    }
+
+    assertThat(
+            sql.queryForList("select reference_digest from kabar_outbox order by id", String.class))
+        .containsExactly(
+            null, null, sql.queryForObject("select encode(sha256('1042'), 'hex')", String.class));
+  }
+
+  private static List<EmailStatus> statuses() {
+    return shop.context.getBean(EmailStatuses.class).of(1042);
+  }
+
+  private static void checkWaiting(Shop application) {
+    application.context.getBean(WaitingEmails.class).check();
+  }
+
+  private static DataSource connect(String user, String schema) {
+    var source = new DriverManagerDataSource(postgres.jdbcUrl("postgres"), user, "postgres");
+    source.setSchema(schema);
+    return source;
+  }
+
+  /** Initialization is lazy, which must not postpone the checks. */
+  private static Shop shopOn(
+      DataSource source, Consumer<GenericApplicationContext> more, String... properties) {
+    EmailLabeler labeler = email -> EmailLabels.NONE.withReference(" 1042 ");
+    return new Shop(
+        more.andThen(
+            beans -> {
+              beans.registerBean(DataSource.class, () -> source);
+              beans.registerBean(EmailLabeler.class, () -> labeler);
+            }),
+        Stream.concat(Stream.of("spring.main.lazy-initialization=true"), Stream.of(properties))
+            .toArray(String[]::new));
+  }
+
+  /** Migrates only after the startup check has missed the table. */
+  private static final class AsyncLiquibase extends SpringLiquibase {
+
+    CompletableFuture<Void> migration;
+
+    @Override
+    public void afterPropertiesSet() {
+      setAnalyticsEnabled(false);
+      setDataSource(database);
+      setChangeLog("classpath:id/kabar/spring/schema/changelog.xml");
+      migration =
+          CompletableFuture.runAsync(
+                  () -> await().until(() -> shop.log().contains("for Liquibase")))
+              .thenRun(this::migrate);
+    }
+
+    void migrate() {
+      assertThatCode(super::afterPropertiesSet).doesNotThrowAnyException();
+    }
+  }
+}
