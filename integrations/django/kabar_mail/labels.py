@@ -26,6 +26,7 @@ def labels_of(message: EmailMessage) -> dict[str, Any]:
     headers = headers_of(message)
     given = without_blanks(**{field: headers.get(f"x-kabar-{name}") for name, field in FIELDS.items()})
     computed = _computed(message)
+    has_reference = "reference" in computed | given
     if "key" in given:  # Kabar may know this key already, with its kind and reference
         ignored = [name for name in ("kind", "reference") if computed.pop(name, None) and name not in given]
         if ignored:
@@ -37,10 +38,11 @@ def labels_of(message: EmailMessage) -> dict[str, Any]:
                 " The email is private, and support cannot find it by its reference." if "reference" in ignored else "",
             )
     labels = computed | given
-    if "key" not in labels and is_password_reset(message):  # under a new kind, a known key would be sent again
+    if is_password_reset(message):
         labels.setdefault("expires_in", settings.PASSWORD_RESET_TIMEOUT)
-        labels.setdefault("kind", "password-reset")
-        if "reference" not in labels:
+        if "key" not in labels:  # under a new kind, a known key would be sent again
+            labels.setdefault("kind", "password-reset")
+        if not has_reference:
             labels.setdefault("secret", "true")
     secret = labels.pop("secret", "").lower() not in ("", "0", "false", "no")
     expires_in = labels.pop("expires_in", 0)

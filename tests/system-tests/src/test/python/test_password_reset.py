@@ -63,10 +63,17 @@ class PasswordResetTest(OutboxCase):
             ("secret", None, KIND | SECRET),
             ("reference", "7", KIND | {"reference": "7"}),
             ("kind", "invitation", {"kind": "invitation"} | SECRET),
-            ("key", "own", {"key": "own"}),
+            ("key", "own", {"key": "own"} | SECRET),
         ):
             with self.subTest(name):
                 message = self.email(headers={f"X-Kabar-{name}": value})
                 self.assertEqual(self.reset(send_mail=lambda *_, own=message, **__: own.send()), [expected])
                 with override_settings(KABAR_LABELS=lambda _, name=name, value=value: {name: value}):
                     self.assertEqual(self.reset(), [expected])
+
+    @override_settings(KABAR_LABELS=lambda _: {"reference": 7})
+    def test_is_not_secret_with_a_reference_that_its_key_excludes(self) -> None:
+        message = self.email(headers={"X-Kabar-Key": "own"})
+
+        with self.assertLogs("kabar_mail", "WARNING"):
+            self.assertEqual(self.reset(send_mail=lambda *_, **__: message.send()), [{"key": "own"}])
