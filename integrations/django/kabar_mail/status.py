@@ -64,7 +64,8 @@ def statuses(reference: object) -> list[EmailStatus]:
         if "reference_digest" not in columns:
             raise ImproperlyConfigured(
                 "kabar_outbox has no column reference_digest. The migration 0002_reference_digest adds it: "
-                f"run `manage.py migrate kabar_mail --database {alias}`."
+                f"run `manage.py migrate kabar_mail --database {alias}` as the table's owner. "
+                "If that has no migration to apply, first migrate back to 0001, which deletes no data."
             )
         has_outcome = "outcome" in columns
         time = "coalesce(processed_at, created_at)" if "processed_at" in columns else "created_at"

@@ -1,6 +1,8 @@
 """Adds the column reference_digest and its index unless they exist. Reversing this keeps both."""
 
-from django.db import OperationalError, migrations, transaction
+import logging
+
+from django.db import DatabaseError, OperationalError, migrations, transaction
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 from django.db.backends.utils import CursorWrapper
 
@@ -12,9 +14,28 @@ HAS_VALID_INDEX = """
     where indrelid = 'kabar_outbox'::regclass and indexrelid = to_regclass('kabar_outbox_reference') and indisvalid
 """
 LOCK_ATTEMPTS = 60
+POSTGRESQL_NO_RIGHT = "42501"
+MYSQL_NO_RIGHT = (1142, 1143)
 
 
 def add_column(_: object, editor: BaseDatabaseSchemaEditor) -> None:
+    """Sending needs no column, so a table that belongs to another role must not stop a deployment."""
+    try:
+        _add_with_index(editor)
+    except DatabaseError as failure:
+        diagnostics = getattr(failure.__cause__, "diag", None)
+        code = diagnostics.sqlstate if diagnostics else next(iter(failure.args), None)
+        if code not in (POSTGRESQL_NO_RIGHT, *MYSQL_NO_RIGHT):
+            raise
+        logging.getLogger("kabar_mail").warning(
+            "Skipped the column reference_digest or its index, which only statuses() needs: %s. As the table's owner, "
+            "run `manage.py migrate kabar_mail 0001 --database %s`, and then the same without 0001.",
+            failure,
+            editor.connection.alias,
+        )
+
+
+def _add_with_index(editor: BaseDatabaseSchemaEditor) -> None:
     connection, introspection = editor.connection, editor.connection.introspection
     if "kabar_outbox" not in introspection.table_names():
         return

@@ -8,7 +8,7 @@ from typing import Any
 from unittest.mock import patch
 
 from django.core.exceptions import ImproperlyConfigured
-from django.db import IntegrityError, connection, transaction
+from django.db import DatabaseError, IntegrityError, connection, transaction
 from django.test.utils import CaptureQueriesContext
 
 import project
@@ -108,3 +108,19 @@ class StatusTest(OwnTableCase):
 
         valid = sql("select indisvalid from pg_index where indexrelid = 'kabar_outbox_reference'::regclass")
         self.assertEqual(valid, [True])
+
+    def test_migration_tolerates_only_a_missing_right(self) -> None:
+        def migrate_with_error(sqlstate: str, mysql_code: int) -> None:
+            failing = {
+                "postgresql": f"do $$ begin raise sqlstate '{sqlstate}'; end $$",
+                "mysql": f"signal sqlstate '{sqlstate}' set mysql_errno = {mysql_code}",
+            }[connection.vendor]
+            with connection.execute_wrapper(lambda run, it, *rest: run(failing if "add column" in it else it, *rest)):
+                migrate("0001", "0003")
+
+        sql("alter table kabar_outbox drop column reference_digest")
+
+        self.assertRaises(DatabaseError, migrate_with_error, "42601", 1064)
+        with self.assertLogs("kabar_mail", "WARNING") as log:
+            migrate_with_error("42501", 1142)
+        self.assertIn("As the table's owner", log.output[0])
