@@ -16,7 +16,7 @@ class KabarMailConfig(AppConfig):
 
     def ready(self) -> None:
         checks.register(check_settings)
-        checks.register(check_table)  # with the tag "database", Django 6.1 would omit it from runserver and check
+        checks.register(check_table, checks.Tags.database)
         checks.register(check_database, deploy=True)
         checks.register(check_fallback_sends, deploy=True)
 
@@ -38,8 +38,10 @@ def check_settings(**_: object) -> list[checks.CheckMessage]:
 def check_table(databases: Collection[str] | None = None, **_: object) -> list[checks.CheckMessage]:
     """Only warns, because an error would stop the migration that creates the table."""
     alias = conf.database()
+    if not databases or alias not in connections:  # a command that names no database must work without one
+        return []
     # A test run, which has mail.outbox, replaces only the databases that it names. The others are the real ones.
-    if alias not in connections or (hasattr(mail, "outbox") and databases is not None and alias not in databases):
+    if hasattr(mail, "outbox") and alias not in databases:
         return []
     try:
         with connections[alias].temporary_connection() as cursor:

@@ -25,9 +25,9 @@ class TableTest(OwnTableCase):
         sql("drop table kabar_outbox")
         migrate("zero")
 
-        self.assertIn("kabar_mail.W001", manage("check"))
+        self.assertIn("kabar_mail.W001", manage("check", "--database=default"))
         self.assertIn("kabar_mail.W001", manage("migrate", "kabar_mail", skip_checks=False))
-        self.assertNotIn("kabar_mail", manage("check"))
+        self.assertNotIn("kabar_mail", manage("check", "--database=default"))
 
     def test_warning_names_the_router_and_the_alias_that_were_skipped(self) -> None:
         sql("drop table kabar_outbox")
@@ -42,7 +42,13 @@ class TableTest(OwnTableCase):
 
     def test_unavailable_database_is_another_warning(self) -> None:
         with patch.object(connection.introspection, "table_names", side_effect=OperationalError("refused")):
-            self.assertRegex(manage("check"), "kabar_mail.W002.* refused")
+            self.assertRegex(manage("check", "--database=default"), "kabar_mail.W002.* refused")
+
+    def test_plain_check_does_not_look_for_the_table(self) -> None:
+        with patch.object(connection.introspection, "table_names") as table_names:
+            manage("check", "--deploy")
+
+        table_names.assert_not_called()
 
     def test_transaction_test_case_leaves_no_row(self) -> None:
         call_command("migrate", verbosity=0)
