@@ -41,10 +41,12 @@ final class Labels
                     . ' Return the key from the function instead, or set X-Kabar-' . ucfirst($name) . '.');
             }
         }
-        $origin = [];
         if (!isset($labels['key'])) {
             $labels['kind'] ??= $this->defaultKind?->__invoke($email);
-            $origin = $this->origin?->__invoke($email) ?? [];
+        }
+        $origin = $this->origin?->__invoke($email) ?? [];
+        if (isset($labels['reference'])) { // the application wants support to read this email
+            unset($origin['secret']);
         }
         $secret = $labels['secret'] ?? $origin['secret'] ?? '';
         $labels['secret'] = preg_match('/^(|0|false|no)$/i', $secret) ? null : true;

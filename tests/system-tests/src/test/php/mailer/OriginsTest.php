@@ -106,15 +106,23 @@ final class OriginsTest extends LaravelCase
             Event::forget(MessageSent::class);
             $this->send();
         });
-        foreach ([[], ['secret' => false], ['key' => 'own']] as $labels) {
+        foreach ([[], ['secret' => false], ['reference' => '7']] as $labels) {
             $this->labelWith($labels);
             (new User(['email' => $this->to]))->sendPasswordResetNotification('token');
         }
 
         $this->assertSame(
-            [[], ['kind' => 'reset-password'], ['key' => 'own']],
+            [[], ['kind' => 'reset-password'], ['reference' => '7', 'kind' => 'reset-password']],
             array_map(Example::labels(...), array_slice($this->rows(), 1)),
         );
+    }
+
+    public function testResetWithAKeyIsSecretAndKeepsItsKind(): void
+    {
+        $this->labelWith(['key' => 'own']);
+        (new User(['email' => $this->to]))->sendPasswordResetNotification('token');
+
+        $this->assertSame(['key', 'secret', 'expiresAt'], array_keys(Example::labels($this->rows()[0])));
     }
 
     public function testResetLastsAsLongAsAnyLinkAndAtLeastAnHour(): void
