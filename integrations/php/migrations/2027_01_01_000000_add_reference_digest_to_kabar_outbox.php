@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 use Illuminate\Database\Migrations\Migration;
 use Illuminate\Support\Facades\DB;
+use Kabar\Mailer\Fault;
 
 // Has no down(), because earlier versions ignore the column.
 return new class extends Migration
@@ -22,6 +23,21 @@ return new class extends Migration
     {
         // The first migration does not know the mailer's connection, which is the default one during this method.
         (require __DIR__ . '/2026_01_01_000000_create_kabar_outbox_table.php')->up();
+        try {
+            $this->addColumn();
+        } catch (PDOException $failure) {
+            if (Fault::of($failure) !== Fault::NoRight) {
+                throw $failure;
+            }
+            // An optional column must not stop the application's deployment.
+            logger()->warning('This database user may not add reference_digest and its index to kabar_outbox.'
+                . " Sending works. For statuses(), let the table's owner run your database's *-reference.sql"
+                . ' from vendor/kabar/mailer/sql.');
+        }
+    }
+
+    private function addColumn(): void
+    {
         match (DB::getDriverName()) {
             'pgsql' => $this->addWithoutBlockingInserts(),
             'mysql', 'mariadb' => $this->add('mysql', "show columns from kabar_outbox like 'reference\\_digest'"),

@@ -69,6 +69,7 @@ final class Emails
                 'failed' => EmailState::Rejected,
                 // The error "expired" only says that a secret's payload was deleted.
                 'done' => $row['error'] === 'erased' ? EmailState::Erased : EmailState::Accepted,
+                default => EmailState::Unknown,
             },
             default => EmailState::Unknown,
         };

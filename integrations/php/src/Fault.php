@@ -38,7 +38,9 @@ enum Fault
     {
         return match ($this) {
             self::NoTable => 'The table is missing. Create it with "php artisan migrate" or with the scripts in'
-                . ' vendor/kabar/mailer/sql, or set the mailer\'s "connection" to the database that has it.',
+                . ' vendor/kabar/mailer/sql, or set the mailer\'s "connection" to the database that has it.'
+                . ' If you set "connection" after migrating, run'
+                . ' "php artisan migrate --database=CONNECTION --path=vendor/kabar/mailer/migrations".',
             self::NoColumn => 'A column is missing. Compare the table with the scripts in vendor/kabar/mailer/sql.',
             self::NoRight => "Grant the application's database user insert and select on the table.",
             self::Other => null,

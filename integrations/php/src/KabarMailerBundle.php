@@ -13,7 +13,6 @@ use Symfony\Component\DependencyInjection\Reference;
 use Symfony\Component\HttpKernel\Bundle\AbstractBundle;
 use Symfony\Component\Mailer\Transport;
 use Symfony\Component\Mailer\Transport\TransportInterface;
-use Symfony\Component\Messenger\Event\WorkerRunningEvent;
 
 /** Registers the DSN kabar://default in Symfony. Flex finds this class by its name and its place. */
 final class KabarMailerBundle extends AbstractBundle
@@ -34,10 +33,9 @@ final class KabarMailerBundle extends AbstractBundle
         $outbox = new Definition(Outbox::class, [$database]);
         $builder->register(Emails::class)->addArgument($outbox);
         $builder->register(CheckCommand::class)->addArgument(new Reference(Monitor::class))->addTag('console.command');
-        $monitor = $builder->register(Monitor::class)->setArguments([$outbox, new Reference('logger')]);
-        foreach (['kernel.terminate', 'console.terminate', WorkerRunningEvent::class] as $event) {
-            $monitor->addTag('kernel.event_listener', ['event' => $event, 'method' => 'warnIfDue']);
-        }
+        // A tagged listener would make every command need the database's settings, even while an image is built.
+        $builder->register(Monitor::class)->setArguments([$outbox, new Reference('logger')])
+            ->addMethodCall('listenTo', [new Reference('event_dispatcher')]);
         $builder->register(KabarTransport::class)->addTag('mailer.transport_factory')->setArguments([
             $database,
             $config['key_salt'],

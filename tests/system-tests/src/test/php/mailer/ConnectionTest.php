@@ -4,7 +4,9 @@ declare(strict_types=1);
 
 namespace Kabar\SystemTests;
 
+use Closure;
 use Illuminate\Support\Facades\DB;
+use Kabar\Mailer\EmailState;
 
 /** The mailer on another connection than the default, which is SQLite here. */
 final class ConnectionTest extends LaravelCase
@@ -29,5 +31,14 @@ final class ConnectionTest extends LaravelCase
 
         $this->assertCount(1, $this->emails()->statuses('joined'));
         $this->assertSame([], $this->rows());
+    }
+
+    public function testStatusThatThePackageDoesNotKnowIsUnknown(): void
+    {
+        $this->withRow(function (Closure $update, int $reference): void {
+            $update("status = 'held'");
+
+            $this->assertSame(EmailState::Unknown, $this->emails()->statuses($reference)[0]->state);
+        });
     }
 }

@@ -15,6 +15,7 @@ use Illuminate\Support\Facades\Schema;
 use Kabar\Mailer\KabarTransport;
 use PDOException;
 use PHPUnit\Framework\Attributes\DataProvider;
+use RuntimeException;
 use Symfony\Component\Mailer\Exception\TransportException;
 use Symfony\Component\Mailer\Transport\TransportInterface;
 
@@ -136,6 +137,46 @@ final class LaravelTest extends LaravelCase
         }
     }
 
+    public function testMigrationOnlyWarnsIfItMayNotChangeTheTable(): void
+    {
+        $this->withChangeOnPostgres(
+            'drop index kabar_outbox_reference; revoke create on schema public from pg_database_owner',
+            (require last(app('migrator')->getMigrationFiles(app('migrator')->paths())))->up(...),
+        );
+
+        $this->assertStringContainsString("the table's owner", $this->log());
+    }
+
+    public function testHiddenRowsFailTheCommand(): void
+    {
+        $this->withChangeOnPostgres(
+            'alter table kabar_outbox enable row level security, force row level security',
+            fn () => $this->assertCheck(1, 'Row-level security'),
+        );
+    }
+
+    public function testFailureOfTheMonitorNeverReachesTheApplication(): void
+    {
+        $this->withRow(function (Closure $update, int $reference): void {
+            $update("created_at = '2020-01-01'");
+            $this->advanceTimers(300);
+            ini_set('error_log', $errors = app()->basePath('errors.log'));
+            logger()->getLogger()->pushProcessor(fn () => throw new RuntimeException('The log is full'));
+            try {
+                $this->request("$reference");
+                DB::unsetTransactionManager();
+                $this->request("$reference");
+            } finally {
+                DB::setTransactionManager(app('db.transactions'));
+                logger()->getLogger()->popProcessor();
+                ini_restore('error_log');
+            }
+
+            $this->assertCount(3, $this->emails()->statuses($reference));
+            $this->assertStringContainsString('The log is full', file_get_contents($errors));
+        });
+    }
+
     public function testListenerOfTheReadmeFindsASendOutsideATransaction(): void
     {
         eval('use Illuminate\Support\Facades\{DB, Event, Log};' . Example::readmeBlock('Event::listen'));
@@ -243,5 +284,19 @@ final class LaravelTest extends LaravelCase
 
         $this->assertCount(1, $rows = $this->rows());
         $this->assertStringEndsWith('Second', Example::mime($rows[0]));
+    }
+
+    private function withChangeOnPostgres(string $change, Closure $test): void
+    {
+        if (DB::getDriverName() !== 'pgsql') {
+            $this->markTestSkipped('Needs an owner who can restrict their own rights');
+        }
+        DB::beginTransaction();
+        try {
+            DB::unprepared($change);
+            $test();
+        } finally {
+            DB::rollBack();
+        }
     }
 }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Kabar\SystemTests;
 
 use App\Mail\KabarTransport as Released;
+use Closure;
 use Doctrine\DBAL\Connection;
 use Doctrine\DBAL\Exception as DatabaseException;
 use Kabar\Mailer\Emails;
@@ -14,7 +15,10 @@ use PHPUnit\Framework\TestCase;
 use Psr\Container\ContainerInterface;
 use Psr\Log\NullLogger;
 use Symfony\Bridge\Twig\Mime\TemplatedEmail;
+use Symfony\Bundle\FrameworkBundle\Console\Application;
 use Symfony\Component\Console\Command\Command;
+use Symfony\Component\Console\Input\StringInput;
+use Symfony\Component\Console\Output\NullOutput;
 use Symfony\Component\EventDispatcher\EventDispatcher;
 use Symfony\Component\HttpFoundation\Request;
 use Symfony\Component\HttpFoundation\Response;
@@ -198,6 +202,29 @@ final class SymfonyTest extends TestCase
         $this->database->transactional(fn () => $transport->send($this->email));
 
         $this->assertSame([false, true], $seen);
+    }
+
+    public function testUnreadRowIsLoggedAfterAConsoleCommand(): void
+    {
+        $this->withRow(function (Closure $update): void {
+            $update("created_at = '2020-01-01'");
+            $this->advanceTimers(300);
+            $console = new Application(self::$container->get('kernel'));
+            $console->register('pay')->setCode(fn (): int => $this->database->transactional($this->send(...)) ?? 0);
+
+            $console->doRun(new StringInput('pay'), new NullOutput());
+
+            $this->assertStringContainsString('over five minutes: 1.', $this->log());
+        });
+    }
+
+    public function testCommandWithoutEmailNeedsNoDatabaseSettings(): void
+    {
+        $kernel = clone self::$container->get('kernel');
+
+        (new Application($kernel))->doRun(new StringInput('list'), new NullOutput());
+
+        $this->assertFalse($kernel->getContainer()->initialized('doctrine.dbal.default_connection'));
     }
 
     protected function log(): string
