@@ -45,7 +45,7 @@ final class Labels
             $labels['kind'] ??= $this->defaultKind?->__invoke($email);
         }
         $origin = $this->origin?->__invoke($email) ?? [];
-        if (isset($labels['reference'])) { // the application wants support to read this email
+        if (isset($given['reference']) || isset($computed['reference'])) { // meant for support to read
             unset($origin['secret']);
         }
         $secret = $labels['secret'] ?? $origin['secret'] ?? '';

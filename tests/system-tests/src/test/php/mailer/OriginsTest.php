@@ -125,6 +125,15 @@ final class OriginsTest extends LaravelCase
         $this->assertSame(['key', 'secret', 'expiresAt'], array_keys(Example::labels($this->rows()[0])));
     }
 
+    public function testResetWithAnIgnoredReferenceIsNotSecret(): void
+    {
+        $this->labelWith(['reference' => '7']);
+        ResetPassword::toMailUsing(fn (): Mailable => (new Receipt('', key: 'own'))->to($this->to));
+        (new User(['email' => $this->to]))->sendPasswordResetNotification('token');
+
+        $this->assertSame(['key' => 'own'], Example::labels($this->rows()[0]));
+    }
+
     public function testResetLastsAsLongAsAnyLinkAndAtLeastAnHour(): void
     {
         $cases = [[5, 0, 60], ['120', 0, 120], [60, 4320, 4320], [PHP_INT_MAX, 0, 525_600]];
