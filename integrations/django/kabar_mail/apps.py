@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from django.apps import AppConfig
 from django.conf import settings
-from django.core import checks, mail
+from django.core import checks
 from django.db import connections, router
 
 from . import conf
@@ -40,8 +40,8 @@ def check_table(databases: Collection[str] | None = None, **_: object) -> list[c
     alias = conf.database()
     if not databases or alias not in connections:  # a command that names no database must work without one
         return []
-    # A test run, which has mail.outbox, replaces only the databases that it names. The others are the real ones.
-    if hasattr(mail, "outbox") and alias not in databases:
+    # A test run replaces only the databases that it names. The others are the real ones.
+    if conf.in_test_run() and alias not in databases:
         return []
     try:
         with connections[alias].temporary_connection() as cursor:

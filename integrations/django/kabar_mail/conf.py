@@ -1,5 +1,6 @@
 """Reads the settings KABAR_*."""
 
+import sys
 from collections.abc import Callable, Mapping
 
 from django.conf import settings
@@ -23,3 +24,8 @@ def label_functions() -> list[Callable[[mail.EmailMessage], Labels]]:
     value = getattr(settings, "KABAR_LABELS", None) or []
     functions = value if isinstance(value, list | tuple) else [value]
     return [function if callable(function) else import_string(function) for function in functions]
+
+
+def in_test_run() -> bool:
+    """Django's runner and pytest-django create mail.outbox, but so does the in-memory backend."""
+    return hasattr(mail, "outbox") and "django.test" in sys.modules

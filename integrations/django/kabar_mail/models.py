@@ -1,7 +1,6 @@
-"""Declares kabar_outbox to Django, because flush and TransactionTestCase empty only the tables of managed models."""
+"""Declares kabar_outbox to Django, so that TransactionTestCase can empty it."""
 
 from django.db import models
-from django.db.models.functions import Now
 
 
 class NoRows(models.Manager):
@@ -12,20 +11,14 @@ class NoRows(models.Manager):
 
 
 class OutboxRow(models.Model):
-    """Not for queries. It has the columns that this package uses, for a test database without migrations."""
+    """Not for queries. It is unmanaged until a test sends an email, so that `manage.py flush` keeps unsent emails."""
 
     id = models.BigAutoField(primary_key=True)
-    type = models.TextField()
-    payload = models.TextField()
-    created_at = models.DateTimeField(db_default=Now())
-    status = models.CharField(max_length=7, db_default="waiting")
-    error = models.TextField(null=True)  # noqa: DJ001
-    outcome = models.TextField(null=True)  # noqa: DJ001
-    reference_digest = models.CharField(max_length=64, null=True)  # noqa: DJ001
 
     no_rows = NoRows()
 
     class Meta:
+        managed = False
         db_table = "kabar_outbox"
         base_manager_name = "no_rows"
         default_permissions = ()

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from time import monotonic
 from typing import Any
 
+from django.apps import apps
 from django.db import DatabaseError, ProgrammingError, connections, transaction
 
 from . import conf, waiting
@@ -30,6 +31,9 @@ def digest_of(reference: object) -> str:
 def insert(addresses: Mapping[str, str], fields: Mapping[str, Any]) -> None:
     """Inserts one row for each key and its address, or raises and inserts none."""
     alias = conf.database()
+    if conf.in_test_run():
+        _probes.setdefault(alias, (True, math.inf))  # a probe would fail the assertNumQueries of the first test
+        _include_in_flush()
 
     def write(statement: str, *digest: str) -> None:
         # Nested, so that a failed insert leaves no row and does not abort a PostgreSQL transaction.
@@ -45,8 +49,15 @@ def insert(addresses: Mapping[str, str], fields: Mapping[str, Any]) -> None:
         except DatabaseError as failure:
             if not _is_about_the_schema(failure):
                 raise
-            _probes.pop(alias, None)
+            _probes[alias] = False, -math.inf
     return write(INSERT)
+
+
+def _include_in_flush() -> None:
+    """TransactionTestCase empties only the tables of managed models, and Django allows one such model per table."""
+    options = [model._meta for model in apps.get_models() if model._meta.db_table == "kabar_outbox"]
+    if apps.is_installed("kabar_mail") and not any(option.managed for option in options):
+        apps.get_model("kabar_mail", "OutboxRow")._meta.managed = True
 
 
 def _takes_digest(alias: str) -> bool:

@@ -49,7 +49,7 @@ def problem() -> str | None:
 
 def check_after_commit() -> None:
     """Inside the caller's transaction, the query could read an old snapshot or cause a serialization failure."""
-    if monotonic() >= _next_check:
+    if monotonic() >= _next_check and not conf.in_test_run():  # tests count queries and callbacks
         transaction.on_commit(_warn, using=conf.database())
 
 

@@ -6,9 +6,10 @@ from types import SimpleNamespace
 from unittest.mock import patch
 
 from django import test
+from django.apps import apps
 from django.core import mail
 from django.core.management import call_command
-from django.db import OperationalError, connection
+from django.db import OperationalError, connection, models, transaction
 
 from outbox_case import OwnTableCase, migrate, sql
 
@@ -21,6 +22,12 @@ def manage(*arguments: str, **options: object) -> str:
 
 
 class TableTest(OwnTableCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.production.stop()
+        options = apps.get_model("kabar_mail", "OutboxRow")._meta
+        self.addCleanup(setattr, options, "managed", options.managed)
+
     def test_missing_table_is_a_warning_that_does_not_stop_migrate(self) -> None:
         sql("drop table kabar_outbox")
         migrate("zero")
@@ -65,3 +72,30 @@ class TableTest(OwnTableCase):
         self.assertNotIn(self.to, manage("dumpdata") + manage("dumpdata", "--all"))
         self.assertIn("No changes", manage("makemigrations", "--dry-run", "kabar_mail"))
         self.assertEqual(sql("select codename from auth_permission where codename like '%outbox%'"), [])
+
+    def test_flush_keeps_unsent_emails_outside_tests(self) -> None:
+        call_command("migrate", verbosity=0)
+        del mail.outbox
+        self.email().send()
+
+        manage("flush", "--no-input")
+
+        self.assertEqual(len(self.rows()), 1)
+
+    def test_application_may_have_its_own_model(self) -> None:
+        meta = type("Meta", (), {"app_label": "auth", "db_table": "kabar_outbox"})
+        self.addCleanup(apps.clear_cache)
+        with patch.dict(apps.all_models["auth"]):
+            type("Report", (models.Model,), {"__module__": __name__, "Meta": meta})
+            self.email().send()
+
+            self.assertNotIn("kabar_outbox", manage("check"))
+
+    def test_first_send_of_a_test_run_adds_no_query_or_callback(self) -> None:
+        patch("kabar_mail.waiting._next_check", 0).start()
+        case = test.TestCase()
+
+        with transaction.atomic(), case.captureOnCommitCallbacks() as callbacks, case.assertNumQueries(3):
+            self.email(headers={"X-Kabar-Reference": 7}).send()  # an insert in a savepoint
+
+        self.assertEqual(callbacks, [])
