@@ -13,9 +13,10 @@ import id.kabar.notification.orderservice.RequestedEmail;
 import id.kabar.notification.support.list.EmailPage.ListedEmail;
 import id.kabar.notification.support.list.FoundRows;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -112,8 +113,8 @@ class OrderSearch {
       throw Problems.badRequest(
           "Specify one of the parameters customer, orderNumber and key; key may accompany either of the others.");
     }
-    List<RequestedEmail> emails =
-        new ArrayList<>(key.isEmpty() ? List.of() : orders.emailsByKey(key));
+    Set<RequestedEmail> emails =
+        new LinkedHashSet<>(key.isEmpty() ? List.of() : orders.emailsByKey(key));
     List<Order> found = List.of();
     List<RejectedReport> rejected = List.of();
     List<RejectedReport> others = List.of();
@@ -145,7 +146,6 @@ class OrderSearch {
     return new FoundOrders(
         found.stream().map(FoundOrder::of).toList(),
         emails.stream()
-            .distinct()
             .sorted(Comparator.comparing(RequestedEmail::createdAt).reversed())
             .map(it -> FoundEmail.of(it, latest.get(it.id())))
             .toList(),

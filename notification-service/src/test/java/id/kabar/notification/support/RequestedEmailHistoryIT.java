@@ -42,6 +42,15 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void emailThatMatchesTwiceIsListedOnce() {
+    GivenRequestedEmail stock = sent(standalone(key));
+
+    JsonNode found = get("/orders?customer=" + WAREHOUSE + "&key=" + URLEncoder.encode(key, UTF_8));
+
+    assertThat(texts(found, "emails", "id")).containsOnlyOnce(stock.id.toString());
+  }
+
+  @Test
   void supportFindsPreviewsAndResendsAStandaloneEmail() {
     GivenRequestedEmail stock = sent(standalone(key));
     ServiceClient support = anonymous().as("agent", "secret");
