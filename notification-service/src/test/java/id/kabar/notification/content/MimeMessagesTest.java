@@ -17,6 +17,7 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.provider.sendgrid.SendGridUnsubscribes;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.support.mime.RawMessage;
 import java.time.Instant;
@@ -184,6 +185,14 @@ class MimeMessagesTest {
                 sent(WRITTEN + "Reply-To: a@example.com\n" + header + "\n")
                     .without("X-Original-From")))
         .doesNotContain("other");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"asm_group_id, false", "category, true"})
+  void malformedOptionsAboutUnsubscribesStillPreventTheBypass(String option, boolean bypass) {
+    stored("X-SMTPAPI: {\"" + option + "\": 7,}\n");
+
+    assertThat(SendGridUnsubscribes.mayBypass(compose(event, SenderForm.OWN))).isEqualTo(bypass);
   }
 
   @Test

@@ -3,6 +3,7 @@ package id.kabar.notification.content.mime;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.AddressHeader;
 import id.kabar.notification.provider.mime.JsonHeader;
+import id.kabar.notification.provider.sendgrid.SendGridUnsubscribes;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.operators.StoredAddress;
 import id.kabar.support.mime.RawMessage;
@@ -66,7 +67,7 @@ public final class MimeHeaders {
     ObjectNode given = header.read().orElse(null);
     if (given == null) {
       RenderWarnings.add("its " + header.name() + " was removed, because it is not a JSON object");
-      return header.message().without(header.name());
+      return SendGridUnsubscribes.withoutMalformed(header);
     }
     ObjectNode kept = given.deepCopy().remove(List.of("to", "cc", "bcc", "archive"));
     if (kept.path("filters") instanceof ObjectNode filters) {

@@ -46,6 +46,9 @@ final class PlainText implements NodeVisitor {
   /** The latest number of each open ordered list. */
   private final Map<Element, Integer> openLists = new HashMap<>();
 
+  /** A paragraph that begins here stays on the line of its number. */
+  private int numberEnd = -1;
+
   /** The outermost open element that is struck out, and where its text begins. */
   private @Nullable Element struckOut;
 
@@ -74,7 +77,9 @@ final class PlainText implements NodeVisitor {
       add(shifted(former ? text : PADDING.matcher(text).replaceAll(" ")));
       addToLabels(text);
     } else if (node instanceof Element element) {
-      separate(element);
+      if (former || out.length() != numberEnd || !element.nameIs("p")) {
+        separate(element);
+      }
       if (element.hasAttr("href")) {
         openLinks.put(element, labels.length());
       }
@@ -89,7 +94,10 @@ final class PlainText implements NodeVisitor {
         case "br" -> out.append('\n');
         case "pre" -> openPreElements++;
         case "ol" -> openLists.put(element, number(element.attr("start"), 1) - 1);
-        case "li" -> add(bullet(element));
+        case "li" -> {
+          add(bullet(element));
+          numberEnd = openLists.containsKey(element.parent()) ? out.length() : -1;
+        }
         case "img" -> add(element.attr("alt"));
         case "sup", "sub" ->
             shiftedDigits =

@@ -28,14 +28,21 @@ final class Parameters {
         CHARSET
             .matcher(header)
             .replaceAll(it -> Charsets.of(it.group()).map(Charset::name).orElse("$0"));
+    if (relabeled.contains("=(")) { // a name such as "(1) a.pdf" begins with no comment
+      return withQuotes(relabeled);
+    }
     try {
       var _ = new ParameterList(relabeled.replaceFirst("[^;]*", ""));
       return relabeled;
     } catch (ParseException malformed) {
-      return VALUE
-          .matcher(MimeUtility.unfold(relabeled))
-          .replaceAll(it -> it.group(1) == null ? "$0" : quoted(it.group(1)));
+      return withQuotes(relabeled);
     }
+  }
+
+  private static String withQuotes(String header) {
+    return VALUE
+        .matcher(MimeUtility.unfold(header))
+        .replaceAll(it -> it.group(1) == null ? "$0" : quoted(it.group(1)));
   }
 
   private static String quoted(String value) {

@@ -82,11 +82,10 @@ public final class SendGridOptions {
       boolean all = others.isEmpty() || isOn(settings.path(BYPASS_ALL).path("enable"));
       settings.remove(all ? others : List.of(BYPASS_ALL));
     }
-    if (!options
+    options
         .remove(List.of("category", "unique_args", "asm_groups_to_display", "filters"))
-        .isEmpty()) {
-      warn();
-    }
+        .propertyNames()
+        .forEach(SendGridOptions::warn);
   }
 
   static boolean isOn(JsonNode value) {
@@ -110,7 +109,7 @@ public final class SendGridOptions {
     JsonNode settings = filter.path("settings");
     if (!settings.has("enable")
         || !(tracks || name.matches("bypass_(list|unsubscribe|bounce|spam)_management|footer"))) {
-      warn();
+      warn(name);
       return;
     }
     ObjectNode fields =
@@ -124,12 +123,14 @@ public final class SendGridOptions {
           } else if (setting.matches("text/(plain|html)|replace|utm_\\w+")) {
             fields.put(API_NAMES.getOrDefault(setting, setting), value.asString(""));
           } else {
-            warn();
+            warn(setting);
           }
         });
   }
 
-  private static void warn() {
-    RenderWarnings.add("an option in its X-SMTPAPI was dropped: it is invalid or only for SMTP");
+  private static void warn(String option) {
+    String name =
+        option.matches("[a-z_]{1,40}") ? option : "an option"; // any other text may be data
+    RenderWarnings.add(name + " in its X-SMTPAPI was dropped: it is invalid or only for SMTP");
   }
 }

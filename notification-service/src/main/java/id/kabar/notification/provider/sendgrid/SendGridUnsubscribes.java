@@ -48,6 +48,16 @@ public final class SendGridUnsubscribes {
         };
   }
 
+  /** Removes options that are no JSON. If they concern unsubscribes, there is still no bypass. */
+  public static RawMessage withoutMalformed(JsonHeader options) {
+    RawMessage message = options.message();
+    return message.text(options.name()).matches(".*(asm_group_id|bypass_|subscriptiontrack).*")
+        ? message.with(
+            options.name(),
+            "{\"filters\":{\"bypass_list_management\":{\"settings\":{\"enable\":0}}}}")
+        : message.without(options.name());
+  }
+
   /** In HTML that was derived from a text, SendGrid would not find the escaped placeholders. */
   static String withPlaceholders(String html) {
     return ESCAPED.matcher(html).replaceAll("<$1>");

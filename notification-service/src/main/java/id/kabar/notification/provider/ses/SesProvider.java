@@ -161,6 +161,8 @@ final class SesProvider implements HttpEmailProvider, RawEmailProvider {
     ObjectNode request = withoutContent(email, SesHeaders.tags(message, key));
     RawMessage sent =
         configurationSet == null ? message : message.without(SesHeaders.CONFIGURATION_SET);
+    Optional.ofNullable(sent.value(SesHeaders.CONFIGURATION_SET))
+        .ifPresent(own -> request.put("ConfigurationSetName", own));
     SesHeaders.addList(message, request);
     sent =
         Tags.hide(

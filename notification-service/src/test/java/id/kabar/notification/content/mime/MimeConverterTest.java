@@ -117,6 +117,7 @@ class MimeConverterTest {
           Content-Disposition: attachment; filename=Invoice 1042.pdf                 | Invoice 1042.pdf
           Content-Disposition: attachment; filename=März.pdf ; size=1                | März.pdf
           Content-Disposition: attachment; filename=Invoice (2).pdf                  | Invoice (2).pdf
+          Content-Disposition: attachment; filename=(1) b.pdf                        | (1) b.pdf
           Content-Disposition: attachment; filename==?utf-8?q?M=C3=A4rz.pdf?=        | März.pdf
           Content-Disposition: attachment; filename="a; b=c d.pdf"; read-date=1 May  | a; b=c d.pdf
           Content-Disposition: attachment; filename=a.pdf (a comment)                | a.pdf

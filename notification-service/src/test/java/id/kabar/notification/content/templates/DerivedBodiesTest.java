@@ -118,6 +118,12 @@ class DerivedBodiesTest {
   }
 
   @Test
+  void paragraphBeginsOnTheLineOfItsNumber() {
+    assertThat(DerivedBodies.textOf("<ol><li> <p>a<li><li><p>b</ol>", false))
+        .isEqualTo("1. a\n\n2.\n3. b\n");
+  }
+
+  @Test
   void numbersTheItemsOfAnOrderedList() {
     String html =
         "<ol start=3><li>a<ul><li>b</ul><li>c<ol start=x><li>d</ol><li value=9>e<li>f</ol>";

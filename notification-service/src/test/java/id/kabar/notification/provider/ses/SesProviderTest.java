@@ -256,6 +256,19 @@ class SesProviderTest extends ProviderContract {
                 .replace("Grüße, 12 €", "Gr=C3=BC=C3=9Fe, 12 =E2=82=AC"));
   }
 
+  @Test
+  void messageNamesItsConfigurationSetUnlessOneIsConfigured() {
+    String[] settings =
+        settings().stream().filter(it -> !it.contains("configuration-set")).toArray(String[]::new);
+    try (var withoutSet = ProviderContext.start(url(), settings)) {
+      withoutSet
+          .getBean(SesProvider.class)
+          .sendRaw(KEY, GivenMime.email("X-SES-CONFIGURATION-SET: own\n\nHalo"), Handover.NONE);
+    }
+
+    assertThat(fieldsNamed("ConfigurationSetName", onlyRequest())).containsExactly("own");
+  }
+
   private SesV2Client sdk() {
     return SesV2Client.builder()
         .endpointOverride(URI.create(url()))
