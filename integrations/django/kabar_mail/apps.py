@@ -1,5 +1,6 @@
 """Checks the settings and the table at startup, because a mistake would otherwise show only when an email fails."""
 
+import sys
 from collections.abc import Collection
 
 from django.apps import AppConfig
@@ -38,6 +39,8 @@ def check_settings(**_: object) -> list[checks.CheckMessage]:
 def check_table(databases: Collection[str] | None = None, **_: object) -> list[checks.CheckMessage]:
     """Only warns, because an error would stop the migration that creates the table."""
     alias = conf.database()
+    if sys.argv[1:2] == ["runserver"]:  # names no database, but connects to look for migrations
+        databases = [alias]
     if not databases or alias not in connections:  # a command that names no database must work without one
         return []
     # A test run replaces only the databases that it names. The others are the real ones.

@@ -2,7 +2,8 @@
 
 from django.core.management.base import BaseCommand, CommandError
 
-from kabar_mail import waiting
+from kabar_mail import conf, waiting
+from kabar_mail.apps import check_table
 
 
 class Command(BaseCommand):
@@ -11,5 +12,6 @@ class Command(BaseCommand):
 
     def handle(self, *_: object, **__: object) -> str:
         if problem := waiting.problem():
-            raise CommandError(problem)
+            hints = [found.hint for found in check_table([conf.database()]) if found.hint]
+            raise CommandError("\n".join([problem, *hints]))
         return "No email has waited in kabar_outbox for more than five minutes."

@@ -8,7 +8,7 @@ from unittest.mock import patch
 from django import test
 from django.apps import apps
 from django.core import mail
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
 from django.db import OperationalError, connection, models, transaction
 
 from outbox_case import OwnTableCase, migrate, sql
@@ -33,6 +33,9 @@ class TableTest(OwnTableCase):
         migrate("zero")
 
         self.assertIn("kabar_mail.W001", manage("check", "--database=default"))
+        with patch("sys.argv", ["manage.py", "runserver"]):
+            self.assertIn("kabar_mail.W001", manage("check"))
+        self.assertRaisesRegex(CommandError, "manage.py migrate", manage, "kabar_check")
         self.assertIn("kabar_mail.W001", manage("migrate", "kabar_mail", skip_checks=False))
         self.assertNotIn("kabar_mail", manage("check", "--database=default"))
 
