@@ -1,9 +1,12 @@
 package id.kabar.spring;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
@@ -36,6 +39,20 @@ record Databases(DataSource dataSource) {
       targets.putIfAbsent("default", fallback);
     }
     return targets;
+  }
+
+  /** Ends the read's transaction, because some pools would pass it on to the application. */
+  static boolean ask(DataSource database, ConnectionCallback<Boolean> question)
+      throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      try {
+        return question.doInConnection(connection);
+      } finally {
+        if (!connection.isClosed() && !connection.getAutoCommit()) {
+          connection.rollback();
+        }
+      }
+    }
   }
 
   boolean areInMemory() {

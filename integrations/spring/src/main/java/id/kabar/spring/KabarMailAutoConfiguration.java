@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.mail.MailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 
@@ -61,6 +62,7 @@ public final class KabarMailAutoConfiguration {
     }
 
     @Bean
+    @Lazy(false) // Spring creates no bean for an email that is sent during the shutdown
     UnprotectedSends kabarUnprotectedSends(KabarMailSettings settings, TransactionPhases phases) {
       return new UnprotectedSends(phases, settings.requireTransaction());
     }

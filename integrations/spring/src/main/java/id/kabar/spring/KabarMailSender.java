@@ -69,7 +69,7 @@ class KabarMailSender extends JavaMailSenderImpl {
   }
 
   private <T> void sendEach(T[] messages, Conversion<T> conversion) {
-    boolean inTransaction = direct ? isCommitPending() : outbox().joinsTransaction();
+    boolean inTransaction = direct ? phases().isOpen() : outbox().joinsTransaction();
     if (!inTransaction && messages.length > 0) {
       beans.getBean(UnprotectedSends.class).report();
     }
@@ -102,7 +102,7 @@ class KabarMailSender extends JavaMailSenderImpl {
       requireMailServer(TOO_LARGE + " Set spring.mail.host as a fallback.");
       log.warn(TOO_LARGE + " Using the fallback mail server.");
     }
-    if (isCommitPending()) {
+    if (phases().isCommitPending()) {
       registerSynchronization(new DeferredSend(() -> sendDirectly(mime, email.recipients())));
     } else {
       sendDirectly(mime, email.recipients());
@@ -123,8 +123,8 @@ class KabarMailSender extends JavaMailSenderImpl {
     return beans.getBean(Outbox.class);
   }
 
-  private boolean isCommitPending() {
-    return beans.getBean(TransactionPhases.class).isCommitPending();
+  private TransactionPhases phases() {
+    return beans.getBean(TransactionPhases.class);
   }
 
   private void requireMailServer(String message) throws MessagingException {

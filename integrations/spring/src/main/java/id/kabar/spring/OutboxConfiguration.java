@@ -8,7 +8,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -20,8 +19,8 @@ import org.springframework.context.annotation.Role;
 
 /** The beans that use the table, which direct mode does not need. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnExpression(
-    "!'${kabar.mail.direct:false}'") // also converts "off", as the setting does
+// Negating the quoted text converts "on", "no" and the like, as Spring Boot's binder does.
+@ConditionalOnExpression("!'${kabar.mail.direct:false}'")
 @Import(DatabaseInitializationDependencyConfigurer.class)
 @Lazy(false) // a wrong setup must stop the startup, not the first email
 final class OutboxConfiguration {
@@ -68,7 +67,7 @@ final class OutboxConfiguration {
   }
 
   @Bean
-  @ConditionalOnBooleanProperty(name = "kabar.mail.check-table", matchIfMissing = true)
+  @ConditionalOnExpression("!!'${kabar.mail.check-table:true}'")
   TableCheck kabarTableCheck(Databases databases, ListableBeanFactory beans) {
     return new TableCheck(databases, beans);
   }
@@ -80,7 +79,7 @@ final class OutboxConfiguration {
 
   @Bean
   @ConditionalOnExpression(
-      "${management.health.kabar.enabled:${management.health.defaults.enabled:true}}")
+      "!!'${management.health.kabar.enabled:${management.health.defaults.enabled:true}}'")
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE) // Spring creates it early to learn its type
   static OutboxHealth<?> kabarHealthIndicator(ObjectProvider<WaitingEmails> waiting) {
     return OutboxHealth.of(waiting);

@@ -67,7 +67,7 @@ final class OutboxHealth<T> implements FactoryBean<T> {
 
   private Object health(Class<?> health) throws ReflectiveOperationException {
     WaitingEmails.Finding finding = waiting.getObject().latest();
-    var status = finding == null ? WaitingEmails.Status.UNKNOWN : finding.status();
+    var status = finding == null ? WaitingEmails.Status.UNCHECKED : finding.status();
     Object builder = health.getMethod("status", String.class).invoke(null, status.name());
     if (finding != null) {
       var details =

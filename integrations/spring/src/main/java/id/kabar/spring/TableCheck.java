@@ -1,6 +1,5 @@
 package id.kabar.spring;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,8 +58,8 @@ final class TableCheck implements SmartInitializingSingleton {
   private List<String> withoutTable() {
     List<String> missing = new ArrayList<>();
     for (var database : databases.byName().entrySet()) {
-      try (Connection connection = database.getValue().getConnection()) {
-        if (!KabarSchema.exists(connection)) {
+      try {
+        if (!Databases.ask(database.getValue(), KabarSchema::exists)) {
           missing.add(database.getKey());
         }
       } catch (SQLException | RuntimeException failure) {

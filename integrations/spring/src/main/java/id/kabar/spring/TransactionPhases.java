@@ -1,6 +1,7 @@
 package id.kabar.spring;
 
 import static org.springframework.transaction.support.TransactionSynchronizationManager.getResource;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.getResourceMap;
 import static org.springframework.transaction.support.TransactionSynchronizationManager.getSynchronizations;
 import static org.springframework.transaction.support.TransactionSynchronizationManager.isActualTransactionActive;
 import static org.springframework.transaction.support.TransactionSynchronizationManager.isCurrentTransactionReadOnly;
@@ -54,6 +55,14 @@ final class TransactionPhases
         && getSynchronizations().stream()
             .noneMatch(
                 each -> each instanceof EndRecorder end && phases.get(end.holder) == Phase.ENDED);
+  }
+
+  /**
+   * Excludes a method that has joined an ended transaction, for which Spring simulates a commit.
+   */
+  boolean isOpen() {
+    var bound = getResourceMap().values().stream().map(phases::get).toList();
+    return isCommitPending() && (bound.contains(Phase.OPEN) || !bound.contains(Phase.ENDED));
   }
 
   @Override

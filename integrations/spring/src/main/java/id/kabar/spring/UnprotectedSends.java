@@ -40,7 +40,7 @@ final class UnprotectedSends {
   }
 
   private String causeAndFix() {
-    if (phases.isCommitPending()) {
+    if (phases.isOpen()) {
       return "in a transaction that it cannot join: a crash right after the commit loses it. Use a"
           + " JDBC or JPA transaction manager bean, and name its DataSource in kabar.mail.data-source.";
     }

@@ -18,13 +18,11 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 /** Checks every five minutes, on its own thread, whether Kabar takes the application's rows. */
 final class WaitingEmails implements SmartLifecycle {
 
-  /**
-   * Actuator's overall status ignores WAITING, which it does not know, and prefers UP to UNKNOWN.
-   */
+  /** Actuator's overall status ignores the last two, whereas its own UNKNOWN may outrank UP. */
   enum Status {
     UP,
     WAITING,
-    UNKNOWN
+    UNCHECKED
   }
 
   record Finding(Status status, String message, Instant checkedAt) {}
@@ -37,6 +35,8 @@ final class WaitingEmails implements SmartLifecycle {
       where status = 'waiting' and type = 'email' and created_at < NOW - interval '5' minute
       limit 1
       """;
+  private static final String HIDDEN =
+      "select 1 where row_security_active('kabar_outbox') and not exists (select from kabar_outbox)";
 
   private final Databases databases;
   // Not a bean, which would replace the application's default scheduler.
@@ -52,9 +52,11 @@ final class WaitingEmails implements SmartLifecycle {
     scheduler.setAwaitTerminationSeconds(1);
   }
 
-  /** Returns null before the first check has ended. */
+  /** Returns null before the first check has ended, and while a later one hangs. */
   @Nullable Finding latest() {
-    return latest;
+    Finding finding = latest;
+    Instant oldest = Instant.now().minus(INTERVAL.multipliedBy(2));
+    return finding == null || finding.checkedAt().isBefore(oldest) ? null : finding;
   }
 
   synchronized void check() {
@@ -62,7 +64,7 @@ final class WaitingEmails implements SmartLifecycle {
     Finding finding = find();
     // A role that can only insert fails every check, so only the first failure is logged.
     boolean changed = previous == null || previous.status() != finding.status();
-    if (finding.status() == Status.WAITING || (finding.status() == Status.UNKNOWN && changed)) {
+    if (finding.status() == Status.WAITING || (finding.status() == Status.UNCHECKED && changed)) {
       log.warn(finding.message());
     }
     latest = finding;
@@ -73,9 +75,8 @@ final class WaitingEmails implements SmartLifecycle {
     Map<String, Exception> failures = new LinkedHashMap<>();
     Map<String, DataSource> all = databases.byName();
     for (var database : all.entrySet()) {
-      try (Connection connection = database.getValue().getConnection()) {
-        String sql = OVERDUE.replace("NOW", Dialect.of(connection).now());
-        if (!Dialect.query(connection, sql, row -> true).isEmpty()) {
+      try {
+        if (Databases.ask(database.getValue(), WaitingEmails::hasOverdueRow)) {
           overdue.add(database.getKey());
         }
       } catch (SQLException | RuntimeException failure) {
@@ -93,7 +94,16 @@ final class WaitingEmails implements SmartLifecycle {
     }
     return failures.isEmpty()
         ? new Finding(Status.UP, "No email has waited in kabar_outbox for five minutes.", now)
-        : new Finding(Status.UNKNOWN, "Failed to check for waiting emails: " + failures, now);
+        : new Finding(Status.UNCHECKED, "Failed to check for waiting emails: " + failures, now);
+  }
+
+  private static boolean hasOverdueRow(Connection connection) throws SQLException {
+    Dialect dialect = Dialect.of(connection);
+    if (dialect == Dialect.POSTGRESQL
+        && !Dialect.query(connection, HIDDEN, row -> true).isEmpty()) {
+      throw new SQLException("Row-level security may hide the rows of kabar_outbox.");
+    }
+    return !Dialect.query(connection, OVERDUE.replace("NOW", dialect.now()), row -> true).isEmpty();
   }
 
   @Override

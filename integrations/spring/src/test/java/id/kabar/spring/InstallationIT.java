@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -159,6 +160,41 @@ class InstallationIT {
       shop.send(ANI);
 
       assertThat(new JdbcTemplate(orders).queryForList("select id from kabar_outbox")).hasSize(1);
+    }
+  }
+
+  @Test
+  void followsActuatorsSwitchInAnySpelling() {
+    try (var shop = new Shop("management.health.defaults.enabled=off")) {
+      assertThat(shop.context.containsBean("kabarHealthIndicator")).isFalse();
+    }
+  }
+
+  @Test
+  void sendsDuringTheShutdownOfALazyApplication() {
+    var database = new DriverManagerDataSource("jdbc:h2:mem:shutdown;DB_CLOSE_DELAY=-1");
+    try (var shop =
+        new Shop(
+            beans -> beans.registerBean(DataSource.class, () -> database),
+            "spring.main.lazy-initialization=true")) {
+      JavaMailSender sender = shop.sender();
+      ((DefaultSingletonBeanRegistry) shop.context.getBeanFactory())
+          .registerDisposableBean("digest", () -> sender.send(Shop.receipt(ANI)));
+    }
+
+    assertThat(new JdbcTemplate(database).queryForList("select id from kabar_outbox")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void methodThatJoinsAnEndedTransactionIsOutsideIt(boolean direct) {
+    try (var shop =
+        new Shop("kabar.mail.require-transaction=true", "kabar.mail.direct=" + direct)) {
+      Runnable listener = () -> shop.commit(() -> shop.send(ANI));
+
+      shop.commit(() -> shop.context.publishEvent(listener));
+
+      assertThat(shop.log()).contains("outside a transaction");
     }
   }
 

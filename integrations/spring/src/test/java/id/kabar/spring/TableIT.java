@@ -30,11 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
@@ -88,6 +90,8 @@ class TableIT {
             "APPLICATION FAILED TO START",
             "kabar.mail.initialize-schema",
             "kabar.mail.data-source");
+    assertThatThrownBy(() -> shopOn(database, beans -> {}, "kabar.mail.check-table=on").close())
+        .isInstanceOf(StartupFailure.class);
     assertThatCode(() -> shopOn(database, beans -> {}, "kabar.mail.check-table=false").close())
         .doesNotThrowAnyException();
   }
@@ -101,14 +105,19 @@ class TableIT {
   }
 
   @Test
-  void roleThatCanOnlyInsertSendsWithAWarningAndUnknownHealth() {
+  void roleThatCanOnlyInsertSendsWithAWarningAndUncheckedHealth() {
     sql.execute(
         """
         create user writer password 'postgres';
         grant usage on schema public to writer;
         grant insert (type, payload) on kabar_outbox to writer
         """);
-    try (var writer = shopOn(connect("writer", "public"), beans -> {})) {
+    try (var writer =
+        shopOn(
+            connect("writer", "public"),
+            beans -> {},
+            "management.endpoint.health.status.order=down,unknown,up",
+            "management.health.mail.enabled=false")) {
       writer.commit(() -> writer.send(ANI));
       checkWaiting(writer);
       checkWaiting(writer);
@@ -117,7 +126,70 @@ class TableIT {
       assertThat(writer.log())
           .contains("Failed to check that")
           .containsOnlyOnce("Failed to check for");
-      assertThat(writer.health("kabar")).startsWith("UNKNOWN").contains("permission denied");
+      assertThat(writer.overallHealth()).isEqualTo("UP");
+      assertThat(writer.health("kabar")).startsWith("UNCHECKED").contains("permission denied");
+    }
+  }
+
+  @Test
+  void rowsThatRowLevelSecurityHidesAreUnchecked() {
+    sql.execute(OVERDUE.formatted("kabar_outbox"));
+    sql.execute(
+        """
+        create user reader password 'postgres';
+        grant usage on schema public to reader;
+        grant select on kabar_outbox to reader;
+        alter table kabar_outbox enable row level security
+        """);
+    var waiting = new WaitingEmails(new Databases(connect("reader", "public")));
+
+    waiting.check();
+    assertThat(waiting.latest().status()).hasToString("UNCHECKED");
+
+    sql.execute("create policy reader on kabar_outbox to reader using (true)");
+    waiting.check();
+    assertThat(waiting.latest().status()).hasToString("WAITING");
+  }
+
+  @Test
+  void resultExpiresIfTheNextCheckHangs() {
+    var old =
+        new WaitingEmails.Finding(WaitingEmails.Status.UP, "", Instant.now().minusSeconds(601));
+
+    new DirectFieldAccessor(shop.context.getBean(WaitingEmails.class))
+        .setPropertyValue("latest", old);
+
+    assertThat(shop.health("kabar")).startsWith("UNCHECKED");
+  }
+
+  @Test
+  void checksLeaveNoTransactionOpenInAPoolThatDoesNotRollBack() throws Exception {
+    String locks = "select mode from pg_locks where relation = 'kabar_outbox'::regclass";
+    try (Connection connection = database.getConnection()) {
+      connection.setAutoCommit(false);
+      var pool = new Databases(new SingleConnectionDataSource(connection, true));
+
+      new TableCheck(pool, shop.context).afterSingletonsInstantiated();
+      assertThat(sql.queryForList(locks)).isEmpty();
+
+      new WaitingEmails(pool).check();
+      assertThat(sql.queryForList(locks)).isEmpty();
+    }
+  }
+
+  @Test
+  void migrationDoesNotWaitForALongTransaction() throws Exception {
+    var script = new ClassPathResource(Dialect.POSTGRESQL.script("add-reference-"));
+    try (Connection connection = database.getConnection()) {
+      connection.setNetworkTimeout(Runnable::run, 10_000);
+
+      shop.commit(
+          () -> {
+            shop.send(ANI);
+            assertThatThrownBy(() -> ScriptUtils.executeSqlScript(connection, script))
+                .rootCause()
+                .hasMessageContaining("lock timeout");
+          });
     }
   }
 
