@@ -28,6 +28,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -39,6 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Component("postmark")
 @Lazy
 final class PostmarkProvider implements HttpEmailProvider {
+
+  private static final Logger log = LoggerFactory.getLogger(PostmarkProvider.class);
 
   private static final Set<String> STREAM_ERRORS = Set.of("1235", "1236");
   private static final int MAX_REPLY_TO_LENGTH = 255;
@@ -188,8 +192,13 @@ final class PostmarkProvider implements HttpEmailProvider {
    */
   @Override
   public Optional<String> findMessageId(UUID key) {
-    return find(key, stream)
-        .or(() -> otherStreams().flatMap(other -> find(key, other).stream()).findFirst());
+    Optional<String> found = find(key, stream);
+    try {
+      return found.or(() -> otherStreams().flatMap(other -> find(key, other).stream()).findFirst());
+    } catch (EmailNotSent e) { // the next email may still be found in the configured stream
+      log.warn("Failed to search Postmark's other streams; retrying later: {}", e.getMessage());
+      return found;
+    }
   }
 
   private Stream<String> otherStreams() {

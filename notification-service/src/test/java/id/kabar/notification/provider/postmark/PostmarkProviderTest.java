@@ -171,6 +171,14 @@ class PostmarkProviderTest extends ProviderContract {
   }
 
   @Test
+  void failureInAnotherStreamDoesNotEndTheSearchForOtherEmails() {
+    respond(200, "{\"Messages\":[]}");
+    server.stubFor(WireMock.get("/message-streams").willReturn(WireMock.forbidden()));
+
+    assertThat(provider.findMessageId(KEY)).isEmpty();
+  }
+
+  @Test
   void findsAMessageInItsOwnStream() throws Exception {
     respond(200, "{\"Messages\":[]}");
     JsonNode streams =
