@@ -6,6 +6,7 @@ import email.policy
 import json
 import sys
 from base64 import b64decode, b64encode
+from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +23,11 @@ def as_fields(mime: bytes) -> dict[str, Any]:
     message: Any = email.message_from_bytes(mime, policy=email.policy.default)
     bodies = {"text": message.get_body(["plain"]), "html": message.get_body(["html"])}
     fields = {name: text_of(part) for name, part in bodies.items() if part} | {"subject": message["Subject"] or ""}
+    for part in message.walk():
+        content_id = part.get("Content-ID", "").strip("<>")
+        if " " in content_id and "html" in fields:  # Kabar renames it, so the image's digest stands for it
+            digest = sha256(part.get_payload(decode=True)).hexdigest()
+            fields["html"] = fields["html"].replace(f'"cid:{content_id}"', f'"cid:{digest}"')
     files = [part.get_payload(decode=True) for part in message.iter_attachments()]
     if "html" not in fields and len(fields.get("text", "")) > 1024 * 1024:
         files.append(fields.pop("text").encode())  # an API gets the whole of so long a text as a file

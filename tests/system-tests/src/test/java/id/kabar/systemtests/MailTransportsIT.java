@@ -186,11 +186,21 @@ class MailTransportsIT {
         .required("fields")
         .forEachEntry(
             (name, text) ->
-                assertThat(email.required(name).asString())
+                assertThat(withDigestsOfRenamedImages(email.required(name).asString(), email))
                     .isEqualToNormalizingWhitespace(text.asString()));
     for (JsonNode file : parsed.required("files")) {
       assertThat(email.path("attachments").findValuesAsString("sha256")).contains(sha256(file));
     }
+  }
+
+  private static String withDigestsOfRenamedImages(String body, JsonNode email) {
+    String result = body;
+    for (JsonNode file : email.path("attachments")) {
+      String id = file.path("contentId").asString("");
+      result =
+          id.endsWith("@kabar") ? result.replace(id, file.required("sha256").asString()) : result;
+    }
+    return result;
   }
 
   private static String sha256(JsonNode base64) throws Exception {
