@@ -35,7 +35,7 @@ class TableOwnershipTest {
           insert into inbox;                         inbox redelivery
           (update|delete from) inbox;                erasure inbox redelivery
           (insert into|delete from) attempt;         deadletter inbox
-          update processed_event;                    erasure inbox ledger redelivery
+          update processed_event;                    erasure inbox redelivery restore
           update dead_letter;                        deadletter erasure inbox maintenance
           delete from (processed_event|dead_letter); maintenance
           (update|delete from) dead_letter_audit;    erasure

@@ -1,8 +1,8 @@
 package id.kabar.notification.alerts;
 
 import id.kabar.notification.inbox.Inbox;
-import id.kabar.notification.ledger.LedgerCheckpoints;
-import id.kabar.notification.ledger.LedgerState;
+import id.kabar.notification.restore.LedgerCheckpoints;
+import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;

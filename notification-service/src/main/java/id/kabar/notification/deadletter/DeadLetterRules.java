@@ -1,7 +1,7 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.restore.KeyWindows;
 import id.kabar.notification.settings.NotificationSettings;
 import java.util.Map;
 import org.springframework.stereotype.Component;

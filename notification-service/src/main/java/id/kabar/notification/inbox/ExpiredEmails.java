@@ -1,7 +1,7 @@
 package id.kabar.notification.inbox;
 
-import id.kabar.notification.ledger.LedgerCheckpoints;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;

@@ -1,7 +1,7 @@
 package id.kabar.notification.inbox;
 
-import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.restore.KeyWindows;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;

@@ -1,6 +1,6 @@
 package id.kabar.notification.kafka;
 
-import id.kabar.notification.ledger.CheckpointCopy;
+import id.kabar.notification.restore.CheckpointCopy;
 import id.kabar.notification.settings.NotificationSettings;
 import org.apache.kafka.common.TopicPartition;
 import org.springframework.stereotype.Component;

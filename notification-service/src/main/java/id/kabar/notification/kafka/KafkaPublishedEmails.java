@@ -2,7 +2,7 @@ package id.kabar.notification.kafka;
 
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.UnreadableRecord;
-import id.kabar.notification.ledger.PublishedEmails;
+import id.kabar.notification.restore.PublishedEmails;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package id.kabar.notification.reconciliation;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.Rows;
-import id.kabar.notification.ledger.LostEvents;
+import id.kabar.notification.restore.LostEvents;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;

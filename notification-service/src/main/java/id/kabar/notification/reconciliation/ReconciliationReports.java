@@ -1,9 +1,9 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.ledger.LedgerCheckpoints;
-import id.kabar.notification.ledger.LedgerState;
 import id.kabar.notification.reconciliation.ReconciliationReport.Ledger;
 import id.kabar.notification.reconciliation.ReconciliationReport.State;
+import id.kabar.notification.restore.LedgerCheckpoints;
+import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.settings.ReconciliationSettings;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.ledger.CheckpointCopy;
-import id.kabar.notification.ledger.LedgerCheckpoints;
-import id.kabar.notification.ledger.LedgerVerifier;
-import id.kabar.notification.ledger.UnrecordedEvents;
+import id.kabar.notification.restore.CheckpointCopy;
+import id.kabar.notification.restore.LedgerCheckpoints;
+import id.kabar.notification.restore.LedgerVerifier;
+import id.kabar.notification.restore.UnrecordedEvents;
 import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Duration;
 import java.util.ArrayList;

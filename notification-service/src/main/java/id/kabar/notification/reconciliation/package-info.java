@@ -1,7 +1,7 @@
 /**
  * Accounts for every event that should cause an email (K-7): compares order-service's event feed
  * with the ledger and recovers missing events. It also schedules and reports the restore detection
- * of {@code ledger}.
+ * of {@code restore}.
  */
 @NullMarked
 package id.kabar.notification.reconciliation;

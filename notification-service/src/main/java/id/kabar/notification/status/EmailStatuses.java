@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
-import id.kabar.notification.ledger.LedgerCheckpoints;
-import id.kabar.notification.ledger.LedgerState;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.restore.LedgerCheckpoints;
+import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.sending.state.SuspensionReason;

@@ -10,8 +10,6 @@ import static org.mockito.Mockito.when;
 
 import id.kabar.notification.inbox.Backlog;
 import id.kabar.notification.inbox.Inbox;
-import id.kabar.notification.ledger.LedgerCheckpoints;
-import id.kabar.notification.ledger.LedgerState;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -19,6 +17,8 @@ import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.ShopOutbox;
 import id.kabar.notification.reconciliation.OverdueEvents;
+import id.kabar.notification.restore.LedgerCheckpoints;
+import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.state.ManualControl;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.ledger.KeyWindows;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.restore.KeyWindows;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -2,7 +2,7 @@ package id.kabar.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.ledger.CheckpointCopy;
+import id.kabar.notification.restore.CheckpointCopy;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;

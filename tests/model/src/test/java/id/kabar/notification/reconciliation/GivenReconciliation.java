@@ -1,7 +1,7 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.ledger.LedgerCheckpoints;
-import id.kabar.notification.ledger.LedgerVerifier;
+import id.kabar.notification.restore.LedgerCheckpoints;
+import id.kabar.notification.restore.LedgerVerifier;
 import org.springframework.beans.factory.BeanFactory;
 
 /** The periodic tasks of reconciliation, which a test runs one at a time on its own thread. */

@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.QueueStatements;

@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;

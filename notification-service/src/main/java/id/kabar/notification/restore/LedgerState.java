@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 /**
  * Whether the ledger has been verified since this instance started, and since the last database

@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 import id.kabar.notification.settings.ReconciliationSettings;
 import io.micrometer.core.instrument.Clock;

@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

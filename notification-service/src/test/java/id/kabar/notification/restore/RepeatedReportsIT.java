@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 import static id.kabar.notification.store.GivenStore.id;
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 import org.apache.kafka.common.KafkaException;
 

@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

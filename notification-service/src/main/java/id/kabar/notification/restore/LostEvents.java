@@ -1,4 +1,4 @@
-package id.kabar.notification.ledger;
+package id.kabar.notification.restore;
 
 import id.kabar.notification.event.NewEmail;
 import java.util.List;
