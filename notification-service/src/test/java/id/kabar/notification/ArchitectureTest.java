@@ -47,6 +47,15 @@ class ArchitectureTest {
           .resideInAnyPackage("org.springframework.web.client..", "java.net.http..");
 
   @ArchTest
+  static final ArchRule queuesDoNotComposeEmails =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..notification.inbox", "..notification.deadletter")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("..notification.content..");
+
+  @ArchTest
   static final ArchRule theProviderKnowsNoOrders =
       noClasses()
           .that()

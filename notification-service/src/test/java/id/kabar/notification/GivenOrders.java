@@ -17,7 +17,7 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.notification.attachment.GivenFiles;
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderService;
 import java.io.Closeable;
 import java.time.Instant;
@@ -205,7 +205,7 @@ public final class GivenOrders {
     answers(order + "/customer", "{\"customerEmail\":\"%s\"}".formatted(OrderPaidRecords.ADDRESS));
     events.put(order, JsonMapper.shared().createArrayNode());
     if (paidAt != null) { // as if version 0.1.0 had recorded it: without an event id
-      add(order, EmailKinds.RECEIPT_TYPE, paidAt, OrderPaidRecords.json(order, order))
+      add(order, EventTypes.RECEIPT, paidAt, OrderPaidRecords.json(order, order))
           .putNull("eventId");
     }
     serveEvents(order);
@@ -279,13 +279,13 @@ public final class GivenOrders {
   public void requested(GivenRequestedEmail email) {
     if (email.order == null) {
       events.put(email.id, JsonMapper.shared().createArrayNode());
-      add(email.id, EmailKinds.REQUESTED_TYPE, Instant.now(), email.event.toString());
+      add(email.id, EventTypes.REQUESTED, Instant.now(), email.event.toString());
       serve("/emails/" + email.id + "/events", Map.of("events", events.get(email.id)));
     } else {
       events
           .get(email.order)
           .removeIf(each -> each.get("eventId").equals(email.event.get("eventId")));
-      published(email.order, EmailKinds.REQUESTED_TYPE, email.event.toString());
+      published(email.order, EventTypes.REQUESTED, email.event.toString());
     }
     requested.put(email.id, email);
     directory.add(email);

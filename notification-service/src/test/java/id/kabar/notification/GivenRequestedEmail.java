@@ -1,7 +1,7 @@
 package id.kabar.notification;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,12 +101,12 @@ public final class GivenRequestedEmail {
     return new Envelope(
         eventId,
         order == null ? id : order,
-        EmailKinds.REQUESTED_TYPE,
+        EventTypes.REQUESTED,
         JsonMapper.shared().writeValueAsBytes(event));
   }
 
   public void publishTo(OrderPaidRecords topic) {
-    topic.value(envelope().orderId().toString(), event.toString(), EmailKinds.REQUESTED_TYPE);
+    topic.value(envelope().orderId().toString(), event.toString(), EventTypes.REQUESTED);
   }
 
   ObjectNode view() {

@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
@@ -139,7 +140,7 @@ public class EmailComposer {
             .findFirst()
             .map(event::id)
             .orElse(envelope.eventId());
-    boolean requested = EmailKinds.isRequested(envelope.type());
+    boolean requested = EventTypes.isRequested(envelope.type());
     if (isErased(event) || corrected.isErased(requested ? event.id("emailId") : null, original)) {
       return Optional.empty();
     }

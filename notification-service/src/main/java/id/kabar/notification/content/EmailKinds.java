@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.KnownKinds;
 import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
@@ -28,16 +30,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The registered kinds of email. Validates events, so that the queue holds only valid ones. */
 @Component
-public class EmailKinds {
+public class EmailKinds implements KnownKinds {
 
   private static final Logger log = LoggerFactory.getLogger(EmailKinds.class);
-
-  public static final String RECEIPT_TYPE = "id.kabar.OrderPaid.v1";
-
-  /** The type of a requested email in records and in order-service, whatever its kind. */
-  public static final String REQUESTED_TYPE = "id.kabar.EmailRequested.v1";
-
-  private static final String REQUESTED_PREFIX = REQUESTED_TYPE + "/";
 
   /** Fields of the shop's copy: the id of the customer's email, and the shop's address. */
   static final String COPY_OF = "copyOf";
@@ -109,14 +104,9 @@ public class EmailKinds {
     }
   }
 
-  /**
-   * Validates the value of a record.
-   *
-   * @param type the {@code ce_type} header
-   * @throws UnreadableRecord if it is not a valid event of a registered kind
-   */
+  @Override
   public Envelope read(@Nullable String type, byte @Nullable [] value) {
-    if (isRequested(type)) {
+    if (EventTypes.isRequested(type)) {
       return readRequested(value);
     }
     EmailKind kind = ofType(type);
@@ -146,27 +136,10 @@ public class EmailKinds {
       event.total();
     }
     return new Envelope(
-        event.id("eventId"), aggregateId, requestedType(event.kind()), requireNonNull(value));
-  }
-
-  /** Returns whether this is the plain or the qualified type of a requested email. */
-  public static boolean isRequested(@Nullable String type) {
-    return type != null && (type.equals(REQUESTED_TYPE) || type.startsWith(REQUESTED_PREFIX));
-  }
-
-  /** Returns the qualified type, under which this service stores requested emails of a kind. */
-  public static String requestedType(String kind) {
-    return REQUESTED_PREFIX + kind;
-  }
-
-  /** Returns the type that this service stores for an event with this type and {@code kind}. */
-  public static String qualifiedType(String type, @Nullable String kind) {
-    return type.equals(REQUESTED_TYPE) && kind != null ? requestedType(kind) : type;
-  }
-
-  /** Returns the type as records and order-service have it. */
-  public static String plainType(String type) {
-    return isRequested(type) ? REQUESTED_TYPE : type;
+        event.id("eventId"),
+        aggregateId,
+        EventTypes.requestedType(event.kind()),
+        requireNonNull(value));
   }
 
   /** Omits the exception's message, which may contain customer data. */
@@ -177,11 +150,8 @@ public class EmailKinds {
 
   /** Returns a name such as {@code refund}, or the type itself if no kind is registered for it. */
   public String nameOf(String type) {
-    if (type.startsWith(REQUESTED_PREFIX)) {
-      return type.substring(REQUESTED_PREFIX.length());
-    }
     EmailKind kind = byType.get(type);
-    return kind == null ? type : kind.name();
+    return EventTypes.requestedKind(type).orElse(kind == null ? type : kind.name());
   }
 
   /** The names of the built-in kinds and of the plugins' kinds. */
@@ -197,16 +167,16 @@ public class EmailKinds {
         .findFirst();
   }
 
-  /** The types under which emails of a kind are stored: requested ones, and those of its event. */
+  @Override
   public Stream<String> typesOf(String name) {
-    return Stream.concat(Stream.of(requestedType(name)), typeOf(name).stream());
+    return Stream.concat(Stream.of(EventTypes.requestedType(name)), typeOf(name).stream());
   }
 
   public Optional<String> typeOf(String name) {
     return named(name).map(EmailKind::eventType);
   }
 
-  /** Returns the shop's copies. Each is a separate email with a stable id of its own. */
+  @Override
   public List<Envelope> shopCopies(Envelope original) {
     return copies.of(nameOf(original.type())).stream()
         .flatMap(recipient -> shopCopy(original, recipient).stream())
@@ -271,7 +241,7 @@ public class EmailKinds {
 
   /** Returns the kind that renders an event. */
   EmailKind of(String type, EventData event) {
-    return isRequested(type)
+    return EventTypes.isRequested(type)
         ? named(event.kind()).orElseGet(() -> new FolderKind(event.kind()))
         : ofType(type);
   }

@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.event.EventTypes;
 import java.util.Map;
 
 /** A kind of email that has no class, only templates. These may not exist yet. */
@@ -7,7 +8,7 @@ record FolderKind(String name) implements EmailKind {
 
   @Override
   public String eventType() {
-    return EmailKinds.requestedType(name);
+    return EventTypes.requestedType(name);
   }
 
   @Override

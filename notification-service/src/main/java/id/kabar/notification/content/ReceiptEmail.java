@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.event.EventTypes;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
@@ -14,7 +15,7 @@ class ReceiptEmail implements EmailKind {
 
   @Override
   public String eventType() {
-    return EmailKinds.RECEIPT_TYPE;
+    return EventTypes.RECEIPT;
   }
 
   @Override

@@ -1,6 +1,6 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.KnownKinds;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
@@ -47,7 +47,7 @@ public record DeadLetterFilter(
   }
 
   /** The arguments of the SQL function {@code matching_dead_letters}. */
-  Map<String, @Nullable Object> parameters(EmailKinds kinds) {
+  Map<String, @Nullable Object> parameters(KnownKinds kinds) {
     Map<String, @Nullable Object> parameters = new HashMap<>();
     parameters.put("cause", cause == null ? null : cause.name());
     parameters.put("state", state == null ? null : state.name());

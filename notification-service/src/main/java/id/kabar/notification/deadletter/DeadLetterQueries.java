@@ -1,6 +1,6 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.KnownKinds;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
@@ -47,11 +47,11 @@ public class DeadLetterQueries {
 
   private final JdbcClient jdbc;
   private final QueueStatements statements;
-  private final EmailKinds kinds;
+  private final KnownKinds kinds;
   private final Map<String, Object> rules;
 
   DeadLetterQueries(
-      JdbcClient jdbc, QueueStatements statements, DeadLetterRules rules, EmailKinds kinds) {
+      JdbcClient jdbc, QueueStatements statements, DeadLetterRules rules, KnownKinds kinds) {
     this.jdbc = jdbc;
     this.statements = statements;
     this.kinds = kinds;

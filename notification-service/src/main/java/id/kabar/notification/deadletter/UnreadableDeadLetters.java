@@ -1,7 +1,7 @@
 package id.kabar.notification.deadletter;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.KnownKinds;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.support.database.SqlFile;
@@ -18,9 +18,9 @@ public class UnreadableDeadLetters {
 
   private final JdbcClient jdbc;
   private final DeadLetterQueries queries;
-  private final EmailKinds kinds;
+  private final KnownKinds kinds;
 
-  UnreadableDeadLetters(JdbcClient jdbc, DeadLetterQueries queries, EmailKinds kinds) {
+  UnreadableDeadLetters(JdbcClient jdbc, DeadLetterQueries queries, KnownKinds kinds) {
     this.jdbc = jdbc;
     this.queries = queries;
     this.kinds = kinds;

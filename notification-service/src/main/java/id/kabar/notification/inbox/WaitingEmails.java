@@ -1,6 +1,6 @@
 package id.kabar.notification.inbox;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
@@ -64,7 +64,7 @@ public class WaitingEmails {
       List<String> types, @Nullable Instant since, @Nullable Instant until, int limit) {
     Map<String, @Nullable Object> parameters = new HashMap<>();
     parameters.put("types", types.toArray(String[]::new));
-    parameters.put("receipt", EmailKinds.RECEIPT_TYPE);
+    parameters.put("receipt", EventTypes.RECEIPT);
     parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
     parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
     parameters.put("limit", limit);

@@ -2,8 +2,8 @@ package id.kabar.notification.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.KnownKinds;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.event.Origin;
@@ -29,12 +29,12 @@ import org.springframework.stereotype.Component;
 @Component
 public class NewEmails {
 
-  private final EmailKinds kinds;
+  private final KnownKinds kinds;
   private final CorrectedOrders orders;
   private final Duration ledgerRetention;
   private final Clock clock;
 
-  NewEmails(EmailKinds kinds, CorrectedOrders orders, NotificationSettings settings, Clock clock) {
+  NewEmails(KnownKinds kinds, CorrectedOrders orders, NotificationSettings settings, Clock clock) {
     this.kinds = kinds;
     this.orders = orders;
     this.ledgerRetention = settings.ledger().retention();

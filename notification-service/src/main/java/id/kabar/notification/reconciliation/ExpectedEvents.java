@@ -1,6 +1,6 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.restore.LostEvents;
@@ -83,7 +83,7 @@ class ExpectedEvents implements LostEvents {
                     new NewRow(
                         each.envelope().eventId(),
                         each.envelope().orderId(),
-                        EmailKinds.plainType(each.envelope().type()),
+                        EventTypes.plainType(each.envelope().type()),
                         each.occurredAt(),
                         EventStatus.UNREAD))
             .toList();

@@ -3,6 +3,7 @@ package id.kabar.notification.reconciliation;
 import static java.util.stream.Collectors.toMap;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.kafka.ConsumerProgress;
 import id.kabar.notification.kafka.PartitionProgress;
 import id.kabar.notification.orderservice.OrderServiceException;
@@ -137,7 +138,7 @@ class Reconciler {
   }
 
   private boolean causesEmail(FeedEvent event) {
-    return EmailKinds.isRequested(event.type())
+    return EventTypes.isRequested(event.type())
         || kinds.typeOf(kinds.nameOf(event.type())).isPresent();
   }
 

@@ -1,7 +1,7 @@
 package id.kabar.notification.reconciliation;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.inbox.Inbox;
@@ -137,7 +137,7 @@ class Recovery {
   /** The feed does not name the kind of a requested email; its record does. */
   private static Envelope envelope(ExpectedEvent event, FeedRecord record) {
     String type =
-        EmailKinds.qualifiedType(event.type(), StoredEvent.of(record.bytes()).text("kind"));
+        EventTypes.qualifiedType(event.type(), StoredEvent.of(record.bytes()).text("kind"));
     return new Envelope(event.eventId(), event.orderId(), type, record.bytes());
   }
 

@@ -2,8 +2,8 @@ package id.kabar.notification.redelivery;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Intent;
@@ -76,7 +76,7 @@ public class Redeliveries {
   }
 
   private static EmailFacts receipt(List<EmailFacts> emails) {
-    return firstOf(emails, event -> event.type().equals(EmailKinds.RECEIPT_TYPE))
+    return firstOf(emails, event -> event.type().equals(EventTypes.RECEIPT))
         .orElseThrow(() -> new RedeliveryRejected(Obstacle.NO_RECEIPT));
   }
 

@@ -3,10 +3,10 @@ package id.kabar.notification.redelivery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.deadletter.Refusal;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
@@ -127,7 +127,7 @@ public class Replacements {
     if (email.situation() == Situation.ADDRESS_IN_DOUBT) { // confirming an address is no correction
       return UUID.nameUUIDFromBytes(("confirmation:" + email.id()).getBytes(UTF_8));
     }
-    Object source = event.type().equals(EmailKinds.RECEIPT_TYPE) ? order : event.eventId();
+    Object source = event.type().equals(EventTypes.RECEIPT) ? order : event.eventId();
     String name = "correction:" + email.activity().corrections().size() + ":" + source;
     return UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
   }

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.kafka.NewEmails;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -61,7 +62,7 @@ class Resends {
             .map(StoredEmail::eventId)
             .findFirst()
             .orElse(event.eventId());
-    String type = EmailKinds.qualifiedType(event.type(), event.kind());
+    String type = EventTypes.qualifiedType(event.type(), event.kind());
     var source =
         new Envelope(
             requireNonNullElse(original, request.key()),

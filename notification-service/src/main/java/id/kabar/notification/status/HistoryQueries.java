@@ -1,7 +1,7 @@
 package id.kabar.notification.status;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.support.database.SqlFile;
@@ -108,7 +108,7 @@ public class HistoryQueries {
         .param("order", order)
         .param("events", events)
         .param("types", types)
-        .param("receipt", EmailKinds.RECEIPT_TYPE)
+        .param("receipt", EventTypes.RECEIPT)
         .query(StoredEmail.class)
         .list();
   }

@@ -1,7 +1,7 @@
 package id.kabar.notification.status;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.store.Cause;
@@ -158,7 +158,7 @@ public record OrderRecords(
         .filter(
             deadLetter -> {
               Headers headers = StoredHeaders.read(deadLetter.headers());
-              return type.equals(EmailKinds.RECEIPT_TYPE)
+              return type.equals(EventTypes.RECEIPT)
                   ? StoredHeaders.type(headers).equals(type)
                   : String.valueOf(eventId).equals(StoredHeaders.text(headers, "ce_id"));
             });

@@ -2,7 +2,7 @@ package id.kabar.notification.status;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.operators.Reasons;
 import java.time.Instant;
@@ -72,18 +72,18 @@ public record StoredEmail(
     return copyOf == null
         && other.copyOf == null
         && type.equals(other.type)
-        && (type.equals(EmailKinds.RECEIPT_TYPE)
+        && (type.equals(EventTypes.RECEIPT)
             || Objects.requireNonNullElse(originalId, eventId)
                 .equals(Objects.requireNonNullElse(other.originalId, other.eventId)));
   }
 
   /** Whether this is the email for the event, or a resend of it. */
   public boolean isAbout(OrderEvent event) {
-    if (copyOf != null || !EmailKinds.plainType(type).equals(event.type())) {
+    if (copyOf != null || !EventTypes.plainType(type).equals(event.type())) {
       return false;
     }
     // An order has one payment, whose event id order-service may not know.
-    return type.equals(EmailKinds.RECEIPT_TYPE)
+    return type.equals(EventTypes.RECEIPT)
         || Objects.requireNonNullElse(originalId, eventId).equals(event.eventId());
   }
 

@@ -1,6 +1,7 @@
 package id.kabar.notification.support;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderDirectory;
@@ -47,7 +48,7 @@ record EmailOrigins(
 
   Origin of(OrderEvent event) {
     return new Origin(
-        kinds.nameOf(EmailKinds.qualifiedType(event.type(), event.kind())),
+        kinds.nameOf(EventTypes.qualifiedType(event.type(), event.kind())),
         event.key(),
         event.hasOtherRecipient() ? shown(event.recipient()) : null,
         event.eventId() == null

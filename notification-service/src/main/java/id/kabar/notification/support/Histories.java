@@ -4,6 +4,7 @@ import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.Content;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
@@ -156,7 +157,7 @@ class Histories {
       return "The order was cancelled; no email is sent.";
     }
     return order.status().equals("PAID")
-            && events.stream().noneMatch(event -> event.type().equals(EmailKinds.RECEIPT_TYPE))
+            && events.stream().noneMatch(event -> event.type().equals(EventTypes.RECEIPT))
         ? "The shop recorded the payment without a receipt."
         : null;
   }

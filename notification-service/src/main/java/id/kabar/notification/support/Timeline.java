@@ -2,8 +2,8 @@ package id.kabar.notification.support;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -69,7 +69,7 @@ final class Timeline {
               .map(StoredEmail::eventId)
               .findFirst()
               .orElse(event.eventId());
-      boolean payment = event.type().equals(EmailKinds.RECEIPT_TYPE);
+      boolean payment = event.type().equals(EventTypes.RECEIPT);
       event(payment ? event.happenedAt() : event.occurredAt(), event.type(), id, origins.of(event));
     }
     for (StoredEmail email : originals) {
@@ -82,9 +82,9 @@ final class Timeline {
 
   private void event(
       @Nullable Instant at, String type, @Nullable UUID id, EmailOrigins.Origin origin) {
-    if (type.equals(EmailKinds.RECEIPT_TYPE)) {
+    if (type.equals(EventTypes.RECEIPT)) {
       add(at, "PAID", "paid", id, null, "Order paid");
-    } else if (EmailKinds.isRequested(type)) {
+    } else if (EventTypes.isRequested(type)) {
       add(at, "REQUESTED", nameOf(origin.kind()) + " requested", id, null, "Requested by the shop");
     } else {
       add(at, "EVENT", origin.kind() + " recorded", id, type, "Reported by the shop");

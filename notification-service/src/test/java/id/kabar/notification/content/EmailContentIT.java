@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ class EmailContentIT extends RunningService {
                         + i
                         + "\",\"quantity\":1,\"unitAmount\":30000}")
             .toList();
-    publish(EmailKinds.RECEIPT_TYPE, "\"items\":" + items);
+    publish(EventTypes.RECEIPT, "\"items\":" + items);
 
     assertThat(sentEmail()).contains("é #1<", "é #500<");
   }

@@ -8,6 +8,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Attachment;
@@ -372,7 +373,7 @@ class FolderKindTest {
         .containsExactly("Terms.PDF");
     assertThat(content.email("refund", "{}").attachments()).isEmpty();
     assertThat(content.composer(mock(OrderService.class)).fixedAttachmentBytes())
-        .isEqualTo(Map.of(EmailKinds.RECEIPT_TYPE, 5L, EmailKinds.requestedType("receipt"), 5L));
+        .isEqualTo(Map.of(EventTypes.RECEIPT, 5L, EventTypes.requestedType("receipt"), 5L));
   }
 
   @Test
@@ -521,7 +522,7 @@ class FolderKindTest {
     String event =
         "{'eventId': '%s', 'emailId': '%s', 'kind': '%s', 'key': 'k-1', 'customerEmail': 'to@example.com', %s}"
             .formatted(UUID.randomUUID(), UUID.randomUUID(), kind, fields);
-    return content.kinds.read(EmailKinds.REQUESTED_TYPE, event.replace('\'', '"').getBytes(UTF_8));
+    return content.kinds.read(EventTypes.REQUESTED, event.replace('\'', '"').getBytes(UTF_8));
   }
 
   private void writeKind(String directory, String subject, String text) throws IOException {

@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
@@ -49,7 +50,7 @@ final class GivenKind {
         found.during(
             () ->
                 content.email(
-                    content.kinds.read(EmailKinds.REQUESTED_TYPE, event.getBytes(UTF_8)), form));
+                    content.kinds.read(EventTypes.REQUESTED, event.getBytes(UTF_8)), form));
     warnings = found.list();
     return email;
   }

@@ -12,6 +12,7 @@ import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.UnreadableRecord;
@@ -252,7 +253,7 @@ class MessageEmailsTest {
 
   private Envelope event(String fields) {
     return content.kinds.read(
-        EmailKinds.REQUESTED_TYPE,
+        EventTypes.REQUESTED,
         json(
             "'eventId': '%s', 'emailId': '%s', 'key': '1', 'customerEmail': 'ani@example.com', 'dataExpired': true, 'messageBytes': 9, %s"
                 .formatted(id, UUID.randomUUID(), fields)));

@@ -11,6 +11,7 @@ import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.orderservice.OrderService;
@@ -60,7 +61,7 @@ class MimeMessagesTest {
   private final EmailComposer composer = SHOP.composer(mock(OrderService.class), downloads);
   private final Envelope event =
       SHOP.kinds.read(
-          EmailKinds.REQUESTED_TYPE,
+          EventTypes.REQUESTED,
           """
       {"eventId": "%s", "emailId": "%s", "kind": "message", "key": "1", "customerEmail": "ani@example.com",
        "occurredAt": "2026-12-01T10:00:00Z", "dataExpired": true, "messageBytes": 9, "mime": true}

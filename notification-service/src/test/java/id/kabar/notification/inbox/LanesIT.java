@@ -8,7 +8,7 @@ import static id.kabar.notification.store.GivenStore.refundAfter;
 import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.GivenStore;
 import java.util.List;
@@ -64,7 +64,7 @@ class LanesIT {
       String payload, Long fixed, Lane lane, Long bytes) {
     enqueue(payload, receipt());
     Map<String, Long> fixedBytes =
-        fixed == null ? Map.of("other", 1L << 20) : Map.of(EmailKinds.RECEIPT_TYPE, fixed);
+        fixed == null ? Map.of("other", 1L << 20) : Map.of(EventTypes.RECEIPT, fixed);
 
     assertThat(Stream.of(Lane.values()).flatMap(each -> claim(each, fixedBytes).stream()))
         .singleElement()

@@ -6,10 +6,10 @@ import static id.kabar.notification.store.GivenStore.upTo;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.erasure.GivenErasures;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
@@ -241,7 +241,7 @@ class QueuePlansIT {
         new Envelope(
             id(any),
             any.envelope().orderId(),
-            EmailKinds.requestedType("low-stock"),
+            EventTypes.requestedType("low-stock"),
             payload.getBytes(ISO_8859_1));
     return new NewEmail(envelope, null, new RecordHeaders(), null, Instant.now(), any.position());
   }

@@ -7,6 +7,7 @@ import static org.mockito.Mockito.mock;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.content.GivenContent;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.settings.GivenSettings;
@@ -23,7 +24,7 @@ class NewEmailsTest {
     EmailKinds kinds = new GivenContent("kinds.receipt.copy-to", "accounting@example.com").kinds;
     var event =
         new Envelope(
-            UUID.randomUUID(), UUID.randomUUID(), EmailKinds.RECEIPT_TYPE, "{}".getBytes(UTF_8));
+            UUID.randomUUID(), UUID.randomUUID(), EventTypes.RECEIPT, "{}".getBytes(UTF_8));
 
     List<NewEmail> emails =
         new NewEmails(kinds, mock(), GivenSettings.notification(), Clock.systemUTC())

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.kafka.NewEmails;
 import java.time.Instant;
 import java.util.List;
@@ -86,8 +86,7 @@ class LostOrderIT extends RunningService {
     String json =
         OrderPaidRecords.json(later, reportedAgain)
             .replace("}", ",\"previousEventId\":\"" + event + "\"}");
-    var recovered =
-        new Envelope(later, reportedAgain, EmailKinds.RECEIPT_TYPE, json.getBytes(UTF_8));
+    var recovered = new Envelope(later, reportedAgain, EventTypes.RECEIPT, json.getBytes(UTF_8));
 
     assertThat(newEmails.of(recovered, new RecordHeaders(), null))
         .map(email -> new String(email.envelope().data(), UTF_8))
@@ -196,7 +195,7 @@ class LostOrderIT extends RunningService {
             OrderPaidRecords.json(event, reportedAgain),
             Map.of(
                 "ce_type",
-                EmailKinds.RECEIPT_TYPE,
+                EventTypes.RECEIPT,
                 "kabar-recovered-from",
                 Instant.now().minusSeconds(7200).toString()));
 
@@ -240,7 +239,7 @@ class LostOrderIT extends RunningService {
 
   private void storeAgain() {
     ORDERS.published(
-        reportedAgain, EmailKinds.RECEIPT_TYPE, OrderPaidRecords.json(event, reportedAgain));
+        reportedAgain, EventTypes.RECEIPT, OrderPaidRecords.json(event, reportedAgain));
   }
 
   private void publish(UUID order, String address) {
@@ -252,7 +251,7 @@ class LostOrderIT extends RunningService {
         OrderPaidRecords.json(event, order)
             .replace(OrderPaidRecords.ADDRESS, address)
             .replace("}", ",\"orderNumber\":\"INV/" + reportedAgain + "\"}");
-    records().value(order.toString(), json, EmailKinds.RECEIPT_TYPE);
+    records().value(order.toString(), json, EventTypes.RECEIPT);
   }
 
   private void assertMailedOnceTo(String address) {

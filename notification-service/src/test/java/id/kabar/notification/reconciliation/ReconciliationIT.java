@@ -9,7 +9,7 @@ import id.kabar.notification.GivenFeed.Entry;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.SeveralInstances;
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.TestKafka;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -126,7 +126,7 @@ class ReconciliationIT extends SeveralInstances {
     Entry lost =
         feed.add(
             each -> {
-              each.type = EmailKinds.REQUESTED_TYPE;
+              each.type = EventTypes.REQUESTED;
               each.payload =
                   GivenRequestedEmail.standalone("SKU-7")
                       .event

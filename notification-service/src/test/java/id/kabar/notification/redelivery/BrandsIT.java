@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +121,7 @@ class BrandsIT extends RunningService {
     UUID order = ORDERS.paid();
     UUID event = UUID.randomUUID();
     String json = OrderPaidRecords.json(event, order).replace("{", "{\"brand\":\"" + brand + "\",");
-    records().value(order.toString(), json, EmailKinds.RECEIPT_TYPE);
+    records().value(order.toString(), json, EventTypes.RECEIPT);
     return event;
   }
 }

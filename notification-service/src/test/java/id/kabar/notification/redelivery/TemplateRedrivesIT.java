@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -26,8 +26,8 @@ class TemplateRedrivesIT extends RunningService {
     String request =
         "{\"emailId\":\"%s\",\"kind\":\"late\",\"key\":\"k\",".formatted(UUID.randomUUID());
     String next = "{\"sequence\":2,\"previousEventId\":\"%s\",".formatted(waiting);
-    publish(order, waiting, request, EmailKinds.REQUESTED_TYPE);
-    publish(order, later, next, EmailKinds.RECEIPT_TYPE);
+    publish(order, waiting, request, EventTypes.REQUESTED);
+    publish(order, later, next, EventTypes.RECEIPT);
 
     awaitSent(later);
     awaitDeadLetter(waiting, "OPEN UNEXPECTED");

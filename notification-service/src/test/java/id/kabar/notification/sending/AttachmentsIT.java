@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import java.util.UUID;
@@ -63,7 +63,7 @@ class AttachmentsIT extends RunningService {
     String json =
         OrderPaidRecords.json(event, order)
             .replace("}", ",\"attachmentCount\":1,\"attachmentBytes\":" + bytes + "}");
-    records().value(order.toString(), json, EmailKinds.RECEIPT_TYPE);
+    records().value(order.toString(), json, EventTypes.RECEIPT);
   }
 
   private void assertSentOnceWithItsFile() {

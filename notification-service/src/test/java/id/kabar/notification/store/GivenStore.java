@@ -8,6 +8,7 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.inbox.ClaimRequest;
@@ -151,7 +152,7 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public static NewEmail receipt(UUID id, UUID order) {
-    return email(id, order, EmailKinds.RECEIPT_TYPE, new OrderPosition(1, null, null));
+    return email(id, order, EventTypes.RECEIPT, new OrderPosition(1, null, null));
   }
 
   public static NewEmail refundAfter(NewEmail previous) {

@@ -2,9 +2,9 @@ package id.kabar.notification.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
@@ -101,7 +101,7 @@ class AdviceTest {
     var stored =
         new StoredEmail(
             ID,
-            EmailKinds.RECEIPT_TYPE,
+            EventTypes.RECEIPT,
             circumstance.equals("copy") ? UUID.randomUUID() : null,
             AT,
             null,
@@ -183,7 +183,7 @@ class AdviceTest {
         stored,
         circumstance.equals("unavailable")
             ? null
-            : new OrderEvent(ID, EmailKinds.RECEIPT_TYPE, AT, "PUBLISHED", null, null, data),
+            : new OrderEvent(ID, EventTypes.RECEIPT, AT, "PUBLISHED", null, null, data),
         List.of(),
         new OrderRecords(List.of(stored), deadLetters, List.of(), List.of(), reports, List.of()),
         OrderActivity.NONE,

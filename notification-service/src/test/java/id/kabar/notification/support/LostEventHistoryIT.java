@@ -3,7 +3,7 @@ package id.kabar.notification.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.RunningService;
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import java.time.Instant;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +24,7 @@ class LostEventHistoryIT extends RunningService {
             insert into expected_event (event_id, order_id, type, occurred_at, status)
             values (gen_random_uuid(), ?, ?, now(), 'MISSING')
             """)
-        .params(order, EmailKinds.RECEIPT_TYPE)
+        .params(order, EventTypes.RECEIPT)
         .update();
 
     JsonNode history = get("/orders/" + order);

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.ServiceWithWebhooks;
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
@@ -348,7 +348,7 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
     ORDERS.requested(stock);
     jdbc.sql(
             "insert into expected_event (event_id, order_id, type, occurred_at, status) values (?, ?, ?, now(), 'MISSING')")
-        .params(stock.eventId, stock.id, EmailKinds.REQUESTED_TYPE)
+        .params(stock.eventId, stock.id, EventTypes.REQUESTED)
         .update();
 
     assertThat(texts(get("/orders/" + stock.id), "steps", "text"))

@@ -5,6 +5,7 @@ import id.kabar.notification.content.Templates;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.event.Content;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.Order;
@@ -95,7 +96,7 @@ public class DeadLetterSummaries {
 
   private DeadLetterSummary lookUp(DeadLetterSummary known, UUID event, UUID aggregate) {
     String type = known.letter().type(); // null once the ledger has pruned the email
-    boolean requested = EmailKinds.isRequested(type);
+    boolean requested = EventTypes.isRequested(type);
     // order-service does not know the id of a resend, which is stored under its aggregate's id.
     RequestedEmail email =
         requested || type == null
@@ -132,8 +133,8 @@ public class DeadLetterSummaries {
     boolean requested = event.uuid("emailId") != null;
     String type =
         requested
-            ? EmailKinds.qualifiedType(EmailKinds.REQUESTED_TYPE, event.text("kind"))
-            : Objects.requireNonNullElse(deadLetter.type(), EmailKinds.RECEIPT_TYPE);
+            ? EventTypes.qualifiedType(EventTypes.REQUESTED, event.text("kind"))
+            : Objects.requireNonNullElse(deadLetter.type(), EventTypes.RECEIPT);
     boolean mayHaveArrived = queries.mayHaveArrived(deadLetter);
     return new DeadLetterSummary(
         deadLetter,

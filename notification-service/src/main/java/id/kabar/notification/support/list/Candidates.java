@@ -1,8 +1,8 @@
 package id.kabar.notification.support.list;
 
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.store.QueueStatements;
@@ -104,7 +104,7 @@ class Candidates {
             "events", emails.stream().map(Found::eventId).toArray(UUID[]::new),
             "orders", emails.stream().map(Found::aggregateId).toArray(UUID[]::new),
             "times", emails.stream().map(each -> each.at().toString()).toArray(String[]::new),
-            "type", EmailKinds.REQUESTED_TYPE,
+            "type", EventTypes.REQUESTED,
             "retention", settings.ledger().retention().toString()),
         new DataClassRowMapper<>(Candidate.class));
   }

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toMap;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
@@ -54,7 +55,7 @@ class EmailRows {
     for (Selected each : emails) {
       Candidate email = each.email();
       ids.add(email.orderId());
-      if (email.type() == null || EmailKinds.isRequested(email.type())) {
+      if (email.type() == null || EventTypes.isRequested(email.type())) {
         ids.add(requireNonNull(dispatches.get(email.eventId())).originalId());
       }
     }
@@ -125,6 +126,6 @@ class EmailRows {
 
   /** The event feed does not have the kind of a requested email. */
   private String kindOf(@Nullable String type) {
-    return type == null || type.equals(EmailKinds.REQUESTED_TYPE) ? "unknown" : kinds.nameOf(type);
+    return type == null || type.equals(EventTypes.REQUESTED) ? "unknown" : kinds.nameOf(type);
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.operators.diagnostics.Diagnostic;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ class UnknownOutcomesIT extends RunningService {
             null,
             email.id.toString(),
             email.event.toString(),
-            Map.of("ce_type", EmailKinds.REQUESTED_TYPE, "kabar-recovered-from", ROW_AT));
+            Map.of("ce_type", EventTypes.REQUESTED, "kabar-recovered-from", ROW_AT));
     awaitDeadLetter(email.eventId, "OPEN OUTCOME_UNKNOWN");
 
     assertThat(get("/dead-letters/" + idOf(email.eventId)).findValuesAsString("messageId"))
@@ -158,7 +158,7 @@ class UnknownOutcomesIT extends RunningService {
         null,
         order.toString(),
         OrderPaidRecords.json(event, order),
-        Map.of("ce_type", EmailKinds.RECEIPT_TYPE, "kabar-recovered-from", ROW_AT));
+        Map.of("ce_type", EventTypes.RECEIPT, "kabar-recovered-from", ROW_AT));
     return event;
   }
 }

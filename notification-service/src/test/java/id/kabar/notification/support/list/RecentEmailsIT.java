@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
-import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.status.EmailState;
 import id.kabar.serviceclient.ServiceClient.Response;
 import java.time.Instant;
@@ -144,7 +144,7 @@ class RecentEmailsIT extends RunningService {
     ORDERS.requested(request);
     UUID requested = email("SENT", null, null);
     jdbc.sql("update processed_event set type = ?, event_id = ? where event_id = ?")
-        .params(EmailKinds.requestedType("low-stock"), request.eventId, requested)
+        .params(EventTypes.requestedType("low-stock"), request.eventId, requested)
         .update();
 
     assertThat(all("kind=receipt")).containsExactly(ofFirstRelease);
