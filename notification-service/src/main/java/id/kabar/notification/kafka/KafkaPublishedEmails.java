@@ -2,6 +2,7 @@ package id.kabar.notification.kafka;
 
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.restore.PublishedEmails;
 import java.time.Instant;
 import java.util.List;

@@ -4,6 +4,7 @@ import id.kabar.notification.deadletter.DeadLetters;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.sending.SendLoop;
 import id.kabar.notification.store.DatabaseErrors;
 import io.micrometer.core.instrument.MeterRegistry;

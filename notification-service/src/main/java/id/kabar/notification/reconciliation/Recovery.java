@@ -5,7 +5,7 @@ import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.inbox.Inbox;
-import id.kabar.notification.kafka.NewEmails;
+import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.restore.PossiblySentEmails;
 import id.kabar.notification.settings.ReconciliationSettings;

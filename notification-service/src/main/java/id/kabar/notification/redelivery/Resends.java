@@ -7,7 +7,7 @@ import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
-import id.kabar.notification.kafka.NewEmails;
+import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;

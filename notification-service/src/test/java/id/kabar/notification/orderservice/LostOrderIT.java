@@ -7,7 +7,7 @@ import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
-import id.kabar.notification.kafka.NewEmails;
+import id.kabar.notification.inbox.NewEmails;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

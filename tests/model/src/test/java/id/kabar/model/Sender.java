@@ -5,7 +5,7 @@ import id.kabar.model.RestorableDatabase.Backup;
 import id.kabar.model.SimulatedProvider.Response;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.kafka.NewEmails;
+import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.maintenance.Pruning;
 import id.kabar.notification.reconciliation.GivenReconciliation;
 import id.kabar.notification.restore.LedgerCheckpoints;

@@ -1,4 +1,4 @@
-package id.kabar.notification.kafka;
+package id.kabar.notification.inbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
