@@ -1,4 +1,4 @@
-package id.kabar.notification.sending;
+package id.kabar.notification.support;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.content.templates.TemplateCatalog;
