@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.StoredEvent;
-import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.InputRejected.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,6 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,9 +37,6 @@ public class OrderService {
   private static final Duration RESEND_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  private static final String INVALID_ADDRESS =
-      "to: must be one plain address, such as ani@example.com";
 
   private static final Logger log = LoggerFactory.getLogger(OrderService.class);
 
@@ -203,16 +199,12 @@ public class OrderService {
       client.post(correction, TIMEOUT, "/orders/{order}/corrections", order);
     } catch (OrderServiceException e) {
       throw switch (e.status()) {
-        case 400 -> Problems.badRequest(INVALID_ADDRESS);
+        case 400 -> new InputRejected(Reason.INVALID_NEW_ADDRESS);
         case 403 ->
             new OrderLookupFailed(
                 "order-service returned HTTP 403; to correct addresses, grant notification-service's API key or token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
                 false);
-        case 409 ->
-            Problems.of(
-                HttpStatus.CONFLICT,
-                "customer-erased",
-                "The customer was erased, so the address cannot be corrected.");
+        case 409 -> new InputRejected(Reason.CUSTOMER_ERASED);
         default -> lookupFailed(e);
       };
     }
@@ -228,10 +220,8 @@ public class OrderService {
       client.post(Map.of("to", address), RESEND_TIMEOUT, "/emails/{email}/recipients", email);
     } catch (OrderServiceException e) {
       switch (e.status()) {
-        case 400 -> throw Problems.badRequest(INVALID_ADDRESS);
-        case 409 ->
-            throw Problems.of(
-                HttpStatus.CONFLICT, "customer-erased", "The recipient has just been erased.");
+        case 400 -> throw new InputRejected(Reason.INVALID_NEW_ADDRESS);
+        case 409 -> throw new InputRejected(Reason.RECIPIENT_ERASED);
         case 403, 404 ->
             log.warn(
                 "Search and erasure will not find email {} by the address of its resend: order-service has no such email, or this service lacks the scope orders:correct",
@@ -243,8 +233,7 @@ public class OrderService {
 
   /** Returns the order with the shop's own number, if there is one. */
   public List<Order> ordersByNumber(String number) {
-    return search(
-        "orderNumber", number, "orderNumber: must be an order number, such as INV/2026/0042");
+    return search("orderNumber", number, Reason.INVALID_ORDER_NUMBER);
   }
 
   public Order order(UUID order) {
@@ -253,18 +242,17 @@ public class OrderService {
 
   /** The latest orders of a mailbox. */
   public List<Order> ordersOf(String address) {
-    return search(
-        "customerEmail", address, "customer: must be an email address, such as ani@example.com");
+    return search("customerEmail", address, Reason.INVALID_CUSTOMER_ADDRESS);
   }
 
   /** The operator typed the value, so HTTP 400 means a mistake in it, not an outage. */
-  private List<Order> search(String parameter, String value, String ifRejected) {
+  private List<Order> search(String parameter, String value, Reason ifRejected) {
     try {
       return client
           .list(Orders.class, TIMEOUT, "/orders?" + parameter + "={value}", value)
           .orders();
     } catch (OrderServiceException e) {
-      throw e.status() == 400 ? Problems.badRequest(ifRejected) : lookupFailed(e);
+      throw e.status() == 400 ? new InputRejected(ifRejected) : lookupFailed(e);
     }
   }
 

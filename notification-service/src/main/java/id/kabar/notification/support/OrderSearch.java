@@ -3,6 +3,7 @@ package id.kabar.notification.support;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.InputRejected;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
@@ -20,7 +21,6 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.web.ErrorResponseException;
 
 /** Finds orders and requested emails by what an operator typed. */
 @Component
@@ -132,7 +132,7 @@ class OrderSearch {
         found = orders.ordersByNumber(orderNumber);
         rejected = found.isEmpty() ? orders.rejectedReports(orderNumber).reports() : List.of();
       }
-    } catch (ErrorResponseException invalid) {
+    } catch (InputRejected invalid) {
       if (emails.isEmpty() && others.isEmpty()) { // otherwise it was a key or a rejected address
         throw invalid;
       }
@@ -166,7 +166,7 @@ class OrderSearch {
 
   private List<Order> ordersOf(String address) {
     if (!Addresses.isValid(address)) {
-      throw Problems.badRequest("customer: must be an email address, such as ani@example.com");
+      throw new InputRejected(InputRejected.Reason.INVALID_CUSTOMER_ADDRESS);
     }
     return orders.ordersOf(address);
   }

@@ -1,6 +1,7 @@
 package id.kabar.notification.support;
 
 import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.InputRejected;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.redelivery.Obstacle;
 import id.kabar.notification.redelivery.RedeliveryRejected;
@@ -19,6 +20,26 @@ class SupportProblems {
   @ExceptionHandler
   ProblemDetail rejected(RedeliveryRejected e) {
     return of(e).getBody();
+  }
+
+  @ExceptionHandler
+  ProblemDetail inputRejected(InputRejected e) {
+    ErrorResponseException problem =
+        switch (e.reason()) {
+          case INVALID_NEW_ADDRESS ->
+              Problems.badRequest("to: must be one plain address, such as ani@example.com");
+          case INVALID_CUSTOMER_ADDRESS ->
+              Problems.badRequest("customer: must be an email address, such as ani@example.com");
+          case INVALID_ORDER_NUMBER ->
+              Problems.badRequest("orderNumber: must be an order number, such as INV/2026/0042");
+          case CUSTOMER_ERASED ->
+              conflict(
+                  "customer-erased",
+                  "The customer was erased, so the address cannot be corrected.");
+          case RECIPIENT_ERASED ->
+              conflict("customer-erased", "The recipient has just been erased.");
+        };
+    return problem.getBody();
   }
 
   @ExceptionHandler
