@@ -1,10 +1,7 @@
 package id.kabar.notification.attachment;
 
-import id.kabar.notification.event.Envelope;
-import id.kabar.notification.event.StoredEvent;
-import java.util.Objects;
+import id.kabar.notification.event.ParsedEvent;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * The files that an event announces.
@@ -13,15 +10,8 @@ import java.util.stream.Stream;
  */
 public record RequestAttachments(UUID event, int count) {
 
-  public static RequestAttachments of(Envelope envelope) {
-    StoredEvent payload = StoredEvent.of(envelope.data());
-    UUID original =
-        Stream.of("copyOf", "resendOf")
-            .map(payload::uuid)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(envelope.eventId());
-    return new RequestAttachments(original, payload.attachmentCount());
+  public static RequestAttachments of(ParsedEvent event) {
+    return new RequestAttachments(event.original(), event.fields().attachmentCount());
   }
 
   public boolean isEmpty() {

@@ -2,8 +2,10 @@ package id.kabar.notification.content;
 
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.event.Content;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
@@ -19,9 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -62,10 +64,10 @@ public class EmailComposer {
    * Whether a rejection of this email's sender may concern only its brand. For a message, that
    * depends on the brand's address alone: {@link #senderFallback} covers the rest.
    */
-  public boolean hasOwnSender(Envelope envelope, Outgoing email) {
-    var event = StoredEvent.of(envelope.data());
+  public boolean hasOwnSender(ParsedEvent event, Outgoing email) {
     return event.content() instanceof Content.Message
-        ? !senderOf(kinds.brandOf(envelope.type(), event)).hasSameAddress(senderOf(null))
+        ? !senderOf(kinds.brandOf(event.envelope().type(), event.fields()))
+            .hasSameAddress(senderOf(null))
         : templates.hasBrandSender(email);
   }
 
@@ -74,10 +76,9 @@ public class EmailComposer {
   }
 
   /** The form to try if the provider rejects a message's sender; nothing for any other email. */
-  public Optional<SenderForm> senderFallback(Envelope envelope, Outgoing email) {
-    var event = StoredEvent.of(envelope.data());
+  public Optional<SenderForm> senderFallback(ParsedEvent event, Outgoing email) {
     return event.content() instanceof Content.Message
-        ? messages.senderFallback(email, kinds.brandOf(envelope.type(), event))
+        ? messages.senderFallback(email, kinds.brandOf(event.envelope().type(), event.fields()))
         : Optional.empty();
   }
 
@@ -94,16 +95,11 @@ public class EmailComposer {
    * Whether an email may be composed ahead of its attempt. That requires an original message
    * without an order, because only an erasure can change it. Check again before sending it.
    */
-  public boolean mayComposeAhead(Envelope envelope) {
-    var event = StoredEvent.of(envelope.data());
-    if (!(event.content() instanceof Content.Message)
-        || !envelope.orderId().equals(event.uuid("emailId"))
-        || event.text(EmailKinds.COPY_OF) != null
-        || event.text(EmailKinds.RESEND_OF) != null) {
-      return false;
-    }
-    corrected.requireCurrent();
-    return !corrected.isErased(envelope.orderId(), envelope.eventId());
+  public boolean mayComposeAhead(ParsedEvent event) {
+    return event.content() instanceof Content.Message
+        && event.lineage().isOriginal()
+        && event.envelope().orderId().equals(event.fields().uuid("emailId"))
+        && !isListedAsErased(event.envelope());
   }
 
   /** For an email that waits for a permit, so that those with one need not wait for the list. */
@@ -111,9 +107,9 @@ public class EmailComposer {
     corrected.refreshAhead();
   }
 
-  /** As {@link #compose(Envelope, RequestForm)}, for a preview. */
+  /** As {@link #compose(ParsedEvent, RequestForm)}, for a preview. */
   public Optional<Email> compose(Envelope envelope) {
-    return compose(envelope, RequestForm.FIRST).map(MimeConverter::forStaff);
+    return compose(ParsedEvent.of(envelope), RequestForm.FIRST).map(MimeConverter::forStaff);
   }
 
   /**
@@ -126,57 +122,60 @@ public class EmailComposer {
    *     restore
    * @throws id.kabar.notification.orderservice.AddressInDoubt if a correction failed or was lost
    */
-  public Optional<Outgoing> compose(Envelope envelope, RequestForm form) {
-    corrected.requireCurrent();
-    if (corrected.isErased(envelope.orderId(), envelope.eventId())) {
+  public Optional<Outgoing> compose(ParsedEvent event, RequestForm form) {
+    Envelope envelope = event.envelope();
+    if (isListedAsErased(envelope)) {
       return Optional.empty();
     }
-    ObjectNode json = EventJson.parse(envelope.data());
-    var event = new EventData(json);
-    EmailKind kind = kinds.of(envelope.type(), event);
-    UUID original =
-        Stream.of(EmailKinds.COPY_OF, EmailKinds.RESEND_OF)
-            .filter(event::has)
-            .findFirst()
-            .map(event::id)
-            .orElse(envelope.eventId());
+    ObjectNode json = event.editableJson();
+    var data = new EventData(json);
+    EmailKind kind = kinds.of(envelope.type(), data);
     boolean requested = EventTypes.isRequested(envelope.type());
-    if (isErased(event) || corrected.isErased(requested ? event.id("emailId") : null, original)) {
+    if (isErased(data)
+        || corrected.isErased(requested ? data.id("emailId") : null, event.original())) {
       return Optional.empty();
     }
-    var stored = new StoredEvent(json);
-    boolean confidential = stored.visibility().isConfidential();
-    // Data of versions up to 0.4.0 may have such a copy.
-    if (stored.visibility() == Visibility.SECRET
-        ? !original.equals(envelope.eventId())
-        : confidential && event.has(EmailKinds.COPY_OF)) {
+    rejectDisclosure(event);
+
+    json.setAll(currentPersonalFields(event, data));
+    if (isErased(data)) {
+      return Optional.empty();
+    }
+    Content content = new StoredEvent(json).content(); // those fields may report its expiry
+    if (requested && content.expired() && event.visibility() != Visibility.SECRET) {
+      throw new UnreadableRecord(
+          "the data of this email has expired; request the email again with a new key");
+    }
+
+    Optional<Outgoing> email =
+        switch (content) {
+          case Content.Template _ -> Optional.of(renderer.render(kind, data, form));
+          case Content.Message message -> messages.compose(json, message, event.original(), form);
+        };
+    return email.map(
+        it ->
+            event.visibility().isConfidential() && it instanceof Email built
+                ? asConfidential(built, envelope.eventId())
+                : it);
+  }
+
+  private boolean isListedAsErased(Envelope envelope) {
+    corrected.requireCurrent();
+    return corrected.isErased(envelope.orderId(), envelope.eventId());
+  }
+
+  /** Data of versions up to 0.4.0 may have such a copy. */
+  private static void rejectDisclosure(ParsedEvent event) {
+    boolean discloses =
+        switch (event.visibility()) {
+          case SECRET -> !event.lineage().isOriginal();
+          case PRIVATE -> event.lineage().isCopy();
+          case ORDINARY -> false;
+        };
+    if (discloses) {
       throw new UnreadableRecord(
           "a secret email has no copy and no resend, and a private message no copy; discard this one");
     }
-    if (stored.visibility() == Visibility.SECRET) {
-      json.setAll(
-          stored.content() instanceof Content.Message
-              ? orders.personalFields(envelope, original)
-              : orders.secretFields(original));
-    } else {
-      updatePersonalFields(json, envelope, original);
-      if (requested && stored.content().expired() && !isErased(event)) {
-        throw new UnreadableRecord(
-            "the data of this email has expired; request the email again with a new key");
-      }
-    }
-    if (isErased(event)) {
-      return Optional.empty();
-    }
-    Optional<Outgoing> email =
-        stored.content() instanceof Content.Message message
-            ? messages.compose(json, message, original, form)
-            : Optional.of(renderer.render(kind, event, form));
-    return email.map(
-        it ->
-            confidential && it instanceof Email built
-                ? asConfidential(built, envelope.eventId())
-                : it);
   }
 
   /**
@@ -191,18 +190,26 @@ public class EmailComposer {
     return event.address("customerEmail").equals(OrderService.ERASED);
   }
 
-  private void updatePersonalFields(ObjectNode json, Envelope envelope, UUID original) {
-    var event = new EventData(json);
-    String order = json.path("orderNumber").stringValue(envelope.orderId().toString());
-    boolean aboutCustomer = !event.has(EmailKinds.OTHER_RECIPIENT);
-    boolean check =
-        aboutCustomer && !event.has(EmailKinds.COPY_OF) && corrected.mayBeCorrected(order);
-    Supplier<ObjectNode> request = () -> orders.personalFields(envelope, original);
-    Supplier<ObjectNode> fields = check ? () -> corrected.withoutDoubt(order, request) : request;
-    if (event.address("customerEmail").equals(OrderService.WITHHELD)) {
-      json.setAll(fields.get());
-    } else if (check || (aboutCustomer && corrected.isCorrected(envelope.orderId(), original))) {
-      json.set("customerEmail", fields.get().path("customerEmail"));
+  /** The fields that the event omits, or that have changed since. Usually there is none. */
+  private ObjectNode currentPersonalFields(ParsedEvent event, EventData data) {
+    if (event.visibility() == Visibility.SECRET) {
+      return event.content() instanceof Content.Message
+          ? orders.personalFields(event)
+          : orders.secretFields(event.original());
     }
+    UUID orderId = event.envelope().orderId();
+    String order = data.raw("orderNumber").stringValue(orderId.toString());
+    boolean aboutCustomer = !data.has(DerivedEvents.OTHER_RECIPIENT);
+    boolean check = aboutCustomer && !event.lineage().isCopy() && corrected.mayBeCorrected(order);
+    Supplier<ObjectNode> request = () -> orders.personalFields(event);
+    Supplier<ObjectNode> fields = check ? () -> corrected.withoutDoubt(order, request) : request;
+    if (data.address("customerEmail").equals(OrderService.WITHHELD)) {
+      return fields.get();
+    }
+    ObjectNode changed = JsonMapper.shared().createObjectNode();
+    if (check || (aboutCustomer && corrected.isCorrected(orderId, event.original()))) {
+      changed.set("customerEmail", fields.get().path("customerEmail"));
+    }
+    return changed;
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.provider.Email;
@@ -222,7 +223,7 @@ class EmailController {
         event = ofOrder(kind, fields);
       }
       if (request.to() != null) {
-        event.put("customerEmail", request.to().strip()).remove(EmailKinds.COPY_OF);
+        DerivedEvents.addressTestTo(event, request.to().strip());
       }
       if (locale != null) {
         event.put("customerLocale", request.locale());

@@ -2,16 +2,14 @@ package id.kabar.notification.content;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.event.Content;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.KnownKinds;
-import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
-import id.kabar.operators.StoredAddress;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -26,29 +24,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The registered kinds of email. Validates events, so that the queue holds only valid ones. */
 @Component
 public class EmailKinds implements KnownKinds {
 
   private static final Logger log = LoggerFactory.getLogger(EmailKinds.class);
-
-  /** Fields of the shop's copy: the id of the customer's email, and the shop's address. */
-  static final String COPY_OF = "copyOf";
-
-  static final String COPY_TO = "copyTo";
-
-  /** Field of a resent email: the id of the original event. */
-  static final String RESEND_OF = "resendOf";
-
-  static final String RESENT_AT = "resentAt";
-
-  /** Field of a resent email whose recipient is not the order's customer. */
-  static final String OTHER_RECIPIENT = "otherRecipient";
-
-  /** Field of a resent email that has another recipient, although the original had not. */
-  static final String REDIRECTED = "redirected";
 
   private static final Set<Class<?>> BUILT_IN =
       Set.of(
@@ -179,51 +160,12 @@ public class EmailKinds implements KnownKinds {
   @Override
   public List<Envelope> shopCopies(Envelope original) {
     return copies.of(nameOf(original.type())).stream()
-        .flatMap(recipient -> shopCopy(original, recipient).stream())
+        .flatMap(
+            to ->
+                DerivedEvents.shopCopy(
+                    original, to.copyId(original.eventId()), to.address(), to.mark())
+                    .stream())
         .toList();
-  }
-
-  private static Optional<Envelope> shopCopy(
-      Envelope original, CopyRecipients.Recipient recipient) {
-    ObjectNode event = EventJson.parse(original.data());
-    if (event.has(COPY_OF) || new StoredEvent(event).visibility().isConfidential()) {
-      return Optional.empty();
-    }
-    event.put(COPY_OF, original.eventId().toString()).put(COPY_TO, recipient.address());
-    if (recipient.mark() != null) {
-      event.put(ReportKey.COPY_MARK, recipient.mark().toString());
-    }
-    return Optional.of(derive(original, recipient.copyId(original.eventId()), event));
-  }
-
-  /**
-   * Returns the same email under a new id.
-   *
-   * @param to a different recipient, or null for the original one; with a different recipient, the
-   *     original must be complete, because no personal fields are fetched later
-   */
-  public Envelope forResend(Envelope original, UUID newEventId, @Nullable String to, Instant now) {
-    ObjectNode event = EventJson.parse(original.data());
-    if (new StoredEvent(event).content() instanceof Content.Mime) {
-      event.put(RESENT_AT, now.toString()); // its Date, which every attempt must repeat
-    }
-    if (!event.has(RESEND_OF)) {
-      event.put(RESEND_OF, original.eventId().toString());
-    }
-    if (to != null) {
-      if (!event.hasNonNull(OTHER_RECIPIENT)
-          && !StoredAddress.fold(to)
-              .equals(StoredAddress.fold(event.path("customerEmail").asString("")))) {
-        event.put(OTHER_RECIPIENT, true).put(REDIRECTED, true);
-      }
-      event.put(event.has(COPY_OF) ? COPY_TO : "customerEmail", to);
-    }
-    return derive(original, newEventId, event);
-  }
-
-  private static Envelope derive(Envelope original, UUID id, ObjectNode event) {
-    byte[] data = EventJson.write(event.put("eventId", id.toString()));
-    return new Envelope(id, original.orderId(), original.type(), data);
   }
 
   /** Returns the brand that a stored event names; null for the default brand. */

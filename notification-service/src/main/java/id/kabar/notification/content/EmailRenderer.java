@@ -6,6 +6,7 @@ import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.NumberOrder;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
@@ -45,7 +46,7 @@ class EmailRenderer {
 
   /** The shop reads its copy in its own language. */
   static @Nullable Locale locale(EventData event) {
-    return event.has(EmailKinds.COPY_OF) ? null : event.customerLocale();
+    return event.lineage().isCopy() ? null : event.customerLocale();
   }
 
   Email render(EmailKind kind, EventData event, Templates.Selection selection) {
@@ -106,8 +107,8 @@ class EmailRenderer {
             selection.branding().replyTo(),
             HEADERS,
             selection.attachments());
-    return event.has(EmailKinds.COPY_OF)
-        ? ShopCopy.of(email, event.address(EmailKinds.COPY_TO), template.labels())
+    return event.lineage().isCopy()
+        ? ShopCopy.of(email, event.address(DerivedEvents.COPY_TO), template.labels())
         : email;
   }
 

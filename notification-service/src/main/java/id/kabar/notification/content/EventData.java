@@ -3,6 +3,8 @@ package id.kabar.notification.content;
 import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.Lineage;
+import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.support.values.Times;
 import java.time.DateTimeException;
@@ -121,6 +123,10 @@ public final class EventData {
 
   boolean hasOrder() {
     return has("orderId");
+  }
+
+  Lineage lineage() {
+    return new StoredEvent(json).lineage();
   }
 
   boolean isRequested() {

@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.event.EventJson;
 import id.kabar.support.values.Times;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;

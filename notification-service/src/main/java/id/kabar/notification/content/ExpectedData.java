@@ -5,6 +5,7 @@ import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.Falsy;
 import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.TemplateCatalog;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.store.FailureReason;
 import java.util.ArrayList;

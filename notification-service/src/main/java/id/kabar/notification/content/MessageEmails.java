@@ -9,6 +9,7 @@ import id.kabar.notification.content.mime.MimeHeaders;
 import id.kabar.notification.content.mime.MimeSender;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.Content;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
@@ -72,10 +73,10 @@ class MessageEmails {
                 })
         .map(
             email ->
-                event.has(EmailKinds.COPY_OF)
+                event.lineage().isCopy()
                     ? ShopCopy.of(
                         MimeConverter.forStaff(email),
-                        event.address(EmailKinds.COPY_TO),
+                        event.address(DerivedEvents.COPY_TO),
                         templates.select(brand, new ReceiptEmail(), null).template().labels())
                     : email);
   }
@@ -107,11 +108,11 @@ class MessageEmails {
         new MimeSender(
                 from, branding.replyTo(), it -> templates.isSender(it) || settings.allowsSender(it))
             .applyTo(MimeHeaders.addressedTo(to, written), form);
-    if (event.has(EmailKinds.RESEND_OF)) { // a mailbox would hide it as a duplicate
+    if (event.lineage().isResend()) { // a mailbox would hide it as a duplicate
       message = message.without("Message-ID").without("Date");
     }
     Instant date =
-        event.time(event.has(EmailKinds.RESENT_AT) ? EmailKinds.RESENT_AT : "occurredAt");
+        event.time(event.has(DerivedEvents.RESENT_AT) ? DerivedEvents.RESENT_AT : "occurredAt");
     return new RawEmail(
         MimeHeaders.identified(message, from.messageId(eventId), date)
             .with("X-Kabar-Event-Id", eventId.toString()),

@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.UnreadableRecord;
 import java.util.HashMap;
 import java.util.List;
@@ -23,10 +24,11 @@ final class TemplateVariables {
     variables.put("kind", kind.name());
     variables.put("key", requested ? event.text("key") : "");
     variables.put("hasOrder", event.hasOrder());
-    boolean forOther = event.has(EmailKinds.OTHER_RECIPIENT) && !event.has(EmailKinds.REDIRECTED);
+    boolean forOther =
+        event.has(DerivedEvents.OTHER_RECIPIENT) && !event.has(DerivedEvents.REDIRECTED);
     variables.put("toCustomer", event.hasOrder() && !(requested && forOther));
     variables.put("shop", branding.variables());
-    variables.put("copy", event.has(EmailKinds.COPY_OF));
+    variables.put("copy", event.lineage().isCopy());
     variables.put("nothingToRefund", false); // any kind may use the sentences that test it
     variables.putAll(requested ? fromData(kind, event) : kind.variables(event));
     return variables;

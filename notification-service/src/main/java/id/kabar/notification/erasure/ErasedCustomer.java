@@ -43,11 +43,11 @@ record ErasedCustomer(StoredAddress address, Set<UUID> orders, Set<UUID> kept) {
   /** Whether the email loses only the address. One that was redirected to it is erased. */
   boolean isKept(StoredEvent event, @Nullable UUID order) {
     boolean redirectedToThem =
-        event.uuid("resendOf") != null
+        event.lineage().isResend()
             && event.hasOtherRecipient()
             && hasAddress(event.text("customerEmail"));
     Stream<UUID> events =
-        Stream.of("eventId", "resendOf", "copyOf").flatMap(it -> Stream.ofNullable(event.uuid(it)));
+        Stream.concat(Stream.ofNullable(event.uuid("eventId")), event.lineage().sources().stream());
     return !isTheirs(event, order)
         && !redirectedToThem
         && Stream.concat(Stream.ofNullable(order), events).anyMatch(kept::contains);

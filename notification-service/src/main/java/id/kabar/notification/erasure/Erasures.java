@@ -162,7 +162,7 @@ class Erasures {
   private static UUID idToList(UUID eventId, byte[] payload) {
     StoredEvent event = StoredEvent.of(payload);
     UUID emailId = event.uuid("emailId");
-    return emailId != null && event.hasOtherRecipient() && event.uuid("resendOf") == null
+    return emailId != null && event.hasOtherRecipient() && !event.lineage().isResend()
         ? emailId
         : eventId;
   }

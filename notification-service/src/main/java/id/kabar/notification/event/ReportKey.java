@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReportKey {
 
   /** Field that distinguishes the shop's copies of one email; the first copy has none. */
-  public static final String COPY_MARK = "copyMark";
+  static final String COPY_MARK = "copyMark";
 
   private ReportKey() {}
 
@@ -36,14 +36,14 @@ public final class ReportKey {
               email.type().startsWith("id.kabar.EmailRequested.v1/") ? event.text("key") : null;
         };
     if (reference == null
-        || event.uuid("resendOf") != null
+        || event.lineage().isResend()
         || (number == null && !event.isStandalone())) {
       return null;
     }
     String role =
-        event.uuid("copyOf") == null
-            ? "original"
-            : "copy" + requireNonNullElse(event.text(COPY_MARK), "");
+        event.lineage().isCopy()
+            ? "copy" + requireNonNullElse(event.text(COPY_MARK), "")
+            : "original";
     String name = String.join("\n", role, email.type(), requireNonNullElse(number, ""), reference);
     return UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
   }

@@ -32,9 +32,9 @@ public record StoredEvent(JsonNode json) {
           "reference",
           "amount",
           "refundedAmount",
-          "copyOf",
+          Lineage.COPY_OF,
           ReportKey.COPY_MARK,
-          "resendOf",
+          Lineage.RESEND_OF,
           "otherRecipient",
           "emailId",
           "attachmentCount",
@@ -68,6 +68,10 @@ public record StoredEvent(JsonNode json) {
     return json.path("otherRecipient").booleanValue(false);
   }
 
+  public Lineage lineage() {
+    return Lineage.of(this);
+  }
+
   public Visibility visibility() {
     if (isStandalone() && json.path("secret").booleanValue(false)) {
       return Visibility.SECRET;
@@ -86,9 +90,8 @@ public record StoredEvent(JsonNode json) {
       return new Content.Template(json.path("dataExpired").booleanValue(false));
     }
     long bytes = json.path("messageBytes").longValue(0);
-    boolean original = !json.has("resendOf") && !json.has("copyOf");
     return json.path("mime").booleanValue(false)
-        ? new Content.Mime(bytes, original ? text("messageId") : null)
+        ? new Content.Mime(bytes, lineage().isOriginal() ? text("messageId") : null)
         : new Content.Fields(bytes);
   }
 

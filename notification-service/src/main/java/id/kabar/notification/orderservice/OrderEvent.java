@@ -30,7 +30,7 @@ public record OrderEvent(
 
   /** The shop's own time, unless it reported none or its clock is ahead. */
   public Instant happenedAt() {
-    Instant reported = new StoredEvent(data).reportedAt(type);
+    Instant reported = stored().reportedAt(type);
     return reported != null && reported.isBefore(occurredAt) ? reported : occurredAt;
   }
 
@@ -44,7 +44,7 @@ public record OrderEvent(
 
   /** Whether its email goes to another mailbox than that of the order's customer. */
   public boolean hasOtherRecipient() {
-    return new StoredEvent(data).hasOtherRecipient();
+    return stored().hasOtherRecipient();
   }
 
   /** Whether its email goes to the address of an order's customer. */
@@ -54,15 +54,15 @@ public record OrderEvent(
 
   /** Null unless it is a requested email, like {@link #kind} and {@link #key}. */
   public @Nullable UUID emailId() {
-    return new StoredEvent(data).uuid("emailId");
+    return stored().uuid("emailId");
   }
 
   public @Nullable String kind() {
-    return emailId() == null ? null : new StoredEvent(data).text("kind");
+    return emailId() == null ? null : stored().text("kind");
   }
 
   public @Nullable String key() {
-    return emailId() == null ? null : new StoredEvent(data).text("key");
+    return emailId() == null ? null : stored().text("key");
   }
 
   public boolean isDataExpired() {
@@ -70,7 +70,7 @@ public record OrderEvent(
   }
 
   public int attachmentCount() {
-    return new StoredEvent(data).attachmentCount();
+    return stored().attachmentCount();
   }
 
   public boolean isSecret() {
@@ -79,6 +79,6 @@ public record OrderEvent(
 
   /** Null unless it is a requested email that expires. */
   public @Nullable Instant expiresAt() {
-    return emailId() == null ? null : new StoredEvent(data).time("expiresAt");
+    return emailId() == null ? null : stored().time("expiresAt");
   }
 }

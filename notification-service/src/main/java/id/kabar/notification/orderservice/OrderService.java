@@ -3,7 +3,7 @@ package id.kabar.notification.orderservice;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.InputRejected.Reason;
 import java.time.Duration;
@@ -55,14 +55,12 @@ public class OrderService {
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Attachments(List<AttachmentSummary> attachments) {}
 
-  /**
-   * Returns the fields that an event omits when {@code orders.events.addresses} is false.
-   *
-   * @param event the id of the original event, if the envelope is a resend or the shop's copy
-   */
-  public ObjectNode personalFields(Envelope envelope, UUID event) {
-    StoredEvent stored = StoredEvent.of(envelope.data());
-    return personalFields(stored.isStandalone() ? "emails" : "orders", envelope.orderId(), event)
+  /** Returns the fields that an event omits when {@code orders.events.addresses} is false. */
+  public ObjectNode personalFields(ParsedEvent email) {
+    StoredEvent stored = email.fields();
+    UUID event = email.original();
+    return personalFields(
+            stored.isStandalone() ? "emails" : "orders", email.envelope().orderId(), event)
         .or(
             () ->
                 Optional.ofNullable(stored.text("orderNumber"))

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.inbox.NewEmails;
@@ -76,7 +77,7 @@ class Resends {
     }
     queue.resend(
         new Resend(
-            emails.resend(kinds.forResend(source, request.key(), recipient, clock.instant())),
+            emails.resend(DerivedEvents.resend(source, request.key(), recipient, clock.instant())),
             original,
             request.operator(),
             request.reason(),

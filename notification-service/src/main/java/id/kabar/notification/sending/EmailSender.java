@@ -7,6 +7,7 @@ import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.content.mime.NotConvertible;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
@@ -117,13 +118,15 @@ class EmailSender {
     var warnings = new RenderWarnings();
     try {
       composer.refreshCorrections();
-      if (email.lane().isLarge() || !composer.mayComposeAhead(email.envelope())) {
+      if (email.lane().isLarge() || !composer.mayComposeAhead(ParsedEvent.of(email.envelope()))) {
         return Optional.empty();
       }
       return drafts
           .inTurn(
               maxWait,
-              () -> warnings.during(() -> composer.compose(email.envelope(), email.form())))
+              () ->
+                  warnings.during(
+                      () -> composer.compose(ParsedEvent.of(email.envelope()), email.form())))
           .map(content -> new Draft(content, warnings, startedAt));
     } catch (RuntimeException e) {
       log.debug(
@@ -179,9 +182,9 @@ class EmailSender {
     Outgoing content;
     try {
       content =
-          drafted != null && composer.mayComposeAhead(email.envelope())
+          drafted != null && composer.mayComposeAhead(ParsedEvent.of(email.envelope()))
               ? drafted
-              : composer.compose(email.envelope(), email.form()).orElse(null);
+              : composer.compose(ParsedEvent.of(email.envelope()), email.form()).orElse(null);
       if (content instanceof RawEmail raw && !route.provider().supportsRawEmails()) {
         content = MimeConverter.convert(raw, route.provider()::hasFieldFor);
       }
@@ -201,7 +204,7 @@ class EmailSender {
   }
 
   private Outcome attachAndCall(ClaimedEmail email, Email content, Route route) {
-    RequestAttachments requested = RequestAttachments.of(email.envelope());
+    RequestAttachments requested = RequestAttachments.of(ParsedEvent.of(email.envelope()));
     if (requested.isEmpty() && content.attachments().isEmpty()) {
       return callIfSupported(email, content, route);
     }
@@ -314,11 +317,12 @@ class EmailSender {
     try { // the brand may have been removed since the email was composed
       fallback =
           composer
-              .senderFallback(email.envelope(), content)
+              .senderFallback(ParsedEvent.of(email.envelope()), content)
               .filter(next -> next.compareTo(email.form().sender()) > 0);
       owner =
           new ProviderCalls.SenderOwner(
-              fallback.isPresent(), composer.hasOwnSender(email.envelope(), content));
+              fallback.isPresent(),
+              composer.hasOwnSender(ParsedEvent.of(email.envelope()), content));
     } catch (RenderFailed e) {
       return notComposed(email, route, e);
     }

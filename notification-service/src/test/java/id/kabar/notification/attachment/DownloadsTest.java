@@ -18,6 +18,7 @@ import id.kabar.notification.attachment.Download.Impossible;
 import id.kabar.notification.attachment.Download.Unavailable;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.GivenClient;
 import id.kabar.notification.orderservice.OrderLookupFailed;
@@ -68,7 +69,9 @@ class DownloadsTest {
   void copyAndResendUseTheFilesOfTheOriginal(String field) {
     byte[] data = ("{\"attachmentCount\":2,\"" + field + "\":\"" + event + "\"}").getBytes(UTF_8);
 
-    assertThat(RequestAttachments.of(new Envelope(UUID.randomUUID(), event, "any", data)))
+    assertThat(
+            RequestAttachments.of(
+                ParsedEvent.of(new Envelope(UUID.randomUUID(), event, "any", data))))
         .isEqualTo(new RequestAttachments(event, 2));
   }
 

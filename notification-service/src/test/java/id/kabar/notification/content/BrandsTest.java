@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
@@ -75,8 +76,7 @@ class BrandsTest {
     assertThat(
             List.of(
                 content.kinds.shopCopies(receipt).getFirst(),
-                content.kinds.forResend(
-                    receipt, UUID.randomUUID(), "new@example.com", Instant.EPOCH)))
+                DerivedEvents.resend(receipt, UUID.randomUUID(), "new@example.com", Instant.EPOCH)))
         .allMatch(each -> content.email(each).from().startsWith("Teehaus"));
     assertThat(content.email("receipt", "{'customerLocale': 'de'}").text())
         .endsWith("with Toko.\nPT Toko\nBandung\n");

@@ -11,6 +11,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.ErasedPayload;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.ReportKey;
 import id.kabar.notification.provider.Email;
@@ -287,7 +288,7 @@ class EmailRendererTest {
     Envelope original = SHOP.event("receipt", "{}");
     Email resent =
         SHOP.email(
-            SHOP.kinds.forResend(original, UUID.randomUUID(), "new@example.com", Instant.EPOCH));
+            DerivedEvents.resend(original, UUID.randomUUID(), "new@example.com", Instant.EPOCH));
     assertThat(resent.to()).isEqualTo("new@example.com");
     assertThat(resent.html()).isEqualTo(SHOP.email(original).html());
   }

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Attachment;
@@ -110,12 +113,12 @@ class FolderKindTest {
   void resendToAnotherAddressKeepsTheWordingOfTheOriginal() throws IOException {
     writeKind("en/ready", "Ready", "{{toCustomer}}");
     GivenContent content = loadWithReceipt();
-    Envelope toCustomer = resent(content, request(content, "ready", ORDER));
+    Envelope toCustomer = resent(request(content, "ready", ORDER));
     Envelope toOther = request(content, "ready", ORDER + ", 'otherRecipient': true");
 
     assertThat(content.email(toCustomer).text()).isEqualTo("true");
-    assertThat(content.email(resent(content, toCustomer)).text()).isEqualTo("true");
-    assertThat(content.email(resent(content, toOther)).text()).isEqualTo("false");
+    assertThat(content.email(resent(toCustomer)).text()).isEqualTo("true");
+    assertThat(content.email(resent(toOther)).text()).isEqualTo("false");
   }
 
   @Test
@@ -457,7 +460,7 @@ class FolderKindTest {
     assertThat(email.text()).contains(link);
     assertThat(email.html()).contains("href=\"" + link);
     assertThat(content.kinds.shopCopies(secret)).isEmpty();
-    assertThatThrownBy(() -> content.composer(orders).compose(resent(content, secret)))
+    assertThatThrownBy(() -> content.composer(orders).compose(resent(secret)))
         .hasMessageContaining("no resend");
   }
 
@@ -475,7 +478,7 @@ class FolderKindTest {
             JsonMapper.shared().writeValueAsBytes(event));
     var fields = JsonMapper.shared().createObjectNode().put("customerEmail", "ani@example.com");
     OrderService orders = mock();
-    when(orders.personalFields(withheld, withheld.eventId()))
+    when(orders.personalFields(ParsedEvent.of(withheld)))
         .thenReturn(fields.put("dataExpired", true));
 
     assertThatThrownBy(() -> content.composer(orders).compose(withheld))
@@ -502,9 +505,9 @@ class FolderKindTest {
     return GivenContent.withReceiptIn(folder, settings);
   }
 
-  private static Envelope resent(GivenContent content, Envelope original) {
+  private static Envelope resent(Envelope original) {
     UUID id = UUID.randomUUID();
-    return content.kinds.forResend(original, id, id + "@example.com", Instant.EPOCH);
+    return DerivedEvents.resend(original, id, id + "@example.com", Instant.EPOCH);
   }
 
   private static String data(String fields) {

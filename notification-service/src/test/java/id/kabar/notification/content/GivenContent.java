@@ -5,6 +5,7 @@ import static org.mockito.Mockito.mock;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;

@@ -13,6 +13,7 @@ import id.kabar.notification.attachment.Message;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.UnreadableRecord;
@@ -147,7 +148,7 @@ class MessageEmailsTest {
     assertThat(email.from()).isEqualTo("\"Tea, Inc.\" <shop@toko.example>");
     assertThat(email.replyTo()).isEqualTo("\"山田, 様\" <y@x.example>");
     assertThat(composer().hasBrandSender(email)).isTrue();
-    assertThat(composer().hasOwnSender(event(), email))
+    assertThat(composer().hasOwnSender(ParsedEvent.of(event()), email))
         .as("a rejection of the shop's own sender suspends sending")
         .isFalse();
   }
@@ -157,14 +158,16 @@ class MessageEmailsTest {
     given("'subject': 'a', 'text': 'a', 'fromName': 'Ani', 'replyTo': 'ani.@example.com'");
 
     var second =
-        composer().compose(event(), new RequestForm(SenderForm.CONFIGURED, false)).orElseThrow();
+        composer()
+            .compose(ParsedEvent.of(event()), new RequestForm(SenderForm.CONFIGURED, false))
+            .orElseThrow();
 
     assertThat(compose(event()).replyTo()).isEqualTo("\"ani.\"@example.com");
-    assertThat(composer().senderFallback(event(), compose(event())))
+    assertThat(composer().senderFallback(ParsedEvent.of(event()), compose(event())))
         .contains(SenderForm.CONFIGURED);
     assertThat(second.from()).isEqualTo("Toko Sari <shop@toko.example>");
     assertThat(second.replyTo()).isEqualTo("help@toko.example");
-    assertThat(composer().senderFallback(event(), second)).isEmpty();
+    assertThat(composer().senderFallback(ParsedEvent.of(event()), second)).isEmpty();
   }
 
   @Test
@@ -183,7 +186,7 @@ class MessageEmailsTest {
     Envelope ofBrand = event("'kind': 'message', 'brand': 'tea'");
 
     assertThat(compose(ofBrand).from()).isEqualTo("Tea <post@tea.example>");
-    assertThat(composer().hasOwnSender(ofBrand, compose(ofBrand))).isTrue();
+    assertThat(composer().hasOwnSender(ParsedEvent.of(ofBrand), compose(ofBrand))).isTrue();
     assertThatThrownBy(() -> compose(event("'kind': 'message', 'brand': 'tae'")))
         .isInstanceOf(RenderFailed.class)
         .hasMessageContaining("brands/tae/brand.properties");
@@ -227,10 +230,11 @@ class MessageEmailsTest {
     Envelope resend = event("'kind': 'message', 'resendOf': '%s'".formatted(UUID.randomUUID()));
 
     assertThat(List.of(message, ofOrder, resend))
+        .map(ParsedEvent::of)
         .map(composer::mayComposeAhead)
         .containsExactly(true, false, false);
     when(corrected.isErased(message.orderId(), id)).thenReturn(true);
-    assertThat(composer.mayComposeAhead(message)).isFalse();
+    assertThat(composer.mayComposeAhead(ParsedEvent.of(message))).isFalse();
   }
 
   @Test

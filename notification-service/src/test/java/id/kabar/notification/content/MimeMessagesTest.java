@@ -10,8 +10,10 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
 import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.orderservice.OrderService;
@@ -221,7 +223,7 @@ class MimeMessagesTest {
 
     RawMessage sent =
         compose(
-                SHOP.kinds.forResend(
+                DerivedEvents.resend(
                     event, resend, "new@example.com", Instant.parse("2027-01-02T03:04:05Z")),
                 SenderForm.OWN)
             .message();
@@ -237,15 +239,16 @@ class MimeMessagesTest {
     RawEmail second = compose(event, SenderForm.CONFIGURED_ADDRESS);
     RawEmail third = compose(event, SenderForm.CONFIGURED);
 
-    assertThat(composer.senderFallback(event, compose(event, SenderForm.OWN)))
+    assertThat(composer.senderFallback(ParsedEvent.of(event), compose(event, SenderForm.OWN)))
         .contains(SenderForm.CONFIGURED_ADDRESS);
     assertThat(List.of(second.from(), second.replyTo()))
         .containsExactly("Billing <shop@toko.example>", "ani@example.com");
-    assertThat(composer.senderFallback(event, second)).contains(SenderForm.CONFIGURED);
+    assertThat(composer.senderFallback(ParsedEvent.of(event), second))
+        .contains(SenderForm.CONFIGURED);
     assertThat(List.of(third.from(), third.replyTo()))
         .containsExactly("Toko <shop@toko.example>", "help@toko.example");
     assertThat(third.message().value("X-Original-Reply-To")).isEqualTo("ani@example.com");
-    assertThat(composer.senderFallback(event, third)).isEmpty();
+    assertThat(composer.senderFallback(ParsedEvent.of(event), third)).isEmpty();
   }
 
   @Test
@@ -255,7 +258,7 @@ class MimeMessagesTest {
     var copy =
         (Email)
             composer
-                .compose(SHOP.kinds.shopCopies(event).getFirst(), RequestForm.FIRST)
+                .compose(ParsedEvent.of(SHOP.kinds.shopCopies(event).getFirst()), RequestForm.FIRST)
                 .orElseThrow();
 
     assertThat(copy.to()).isEqualTo("books@toko.example");
@@ -282,6 +285,7 @@ class MimeMessagesTest {
   }
 
   private RawEmail compose(Envelope envelope, SenderForm sender) {
-    return (RawEmail) composer.compose(envelope, new RequestForm(sender, false)).orElseThrow();
+    return (RawEmail)
+        composer.compose(ParsedEvent.of(envelope), new RequestForm(sender, false)).orElseThrow();
   }
 }

@@ -17,7 +17,9 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.GivenContent;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +84,7 @@ class OrderServiceTest {
     Email copy = composer.compose(CONTENT.kinds.shopCopies(refund).getFirst()).orElseThrow();
     Email resent =
         composer
-            .compose(CONTENT.kinds.forResend(refund, UUID.randomUUID(), null, Instant.EPOCH))
+            .compose(DerivedEvents.resend(refund, UUID.randomUUID(), null, Instant.EPOCH))
             .orElseThrow();
 
     assertThat(copy.to()).isEqualTo("books@example.com");
@@ -132,9 +134,11 @@ class OrderServiceTest {
     orderService.stubFor(
         get("/emails/" + email.id + "/customer?eventId=" + EVENT).willReturn(okJson(fields)));
 
-    assertThat(orders().personalFields(email.envelope(), EVENT)).hasToString(fields);
+    assertThat(orders().personalFields(withEventId(email.envelope()))).hasToString(fields);
     assertThatThrownBy(
-            () -> orders().personalFields(GivenRequestedEmail.standalone("lost").envelope(), EVENT))
+            () ->
+                orders()
+                    .personalFields(withEventId(GivenRequestedEmail.standalone("lost").envelope())))
         .hasMessageContaining("the shop must report it again");
   }
 
@@ -143,7 +147,7 @@ class OrderServiceTest {
     String fields = "{\"data\":{\"total\":15000000.00}}";
     orderService.stubFor(get(anyUrl()).willReturn(okJson(fields)));
 
-    assertThat(orders().personalFields(event("receipt", OrderService.WITHHELD), EVENT))
+    assertThat(orders().personalFields(withEventId(event("receipt", OrderService.WITHHELD))))
         .hasToString(fields);
   }
 
@@ -206,5 +210,9 @@ class OrderServiceTest {
         kind,
         "{'eventId': '%s', 'orderId': '%s', 'customerEmail': '%s', 'totalAmount': 500}"
             .formatted(EVENT, ORDER, address));
+  }
+
+  private static ParsedEvent withEventId(Envelope email) {
+    return ParsedEvent.of(new Envelope(EVENT, email.orderId(), email.type(), email.data()));
   }
 }

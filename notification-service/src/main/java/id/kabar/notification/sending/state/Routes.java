@@ -2,7 +2,7 @@ package id.kabar.notification.sending.state;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.Content;
-import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
@@ -116,16 +116,7 @@ public class Routes {
     if (email.unknown() != null) {
       return fallback.provider().identity().equals(email.unknown().provider()) ? fallback : primary;
     }
-    if (email.attachmentBytes() != null && !fallback.provider().supportsAttachments()) {
-      return primary;
-    }
-    if (!fallback.provider().supportsBrands()
-        && kinds.brandOf(email.envelope().type(), StoredEvent.of(email.envelope().data()))
-            != null) {
-      return primary;
-    }
-    if (!fallback.provider().supportsAllMessages()
-        && StoredEvent.of(email.envelope().data()).content() instanceof Content.Message) {
+    if (!canSend(fallback.provider(), email)) {
       return primary;
     }
     // A quiet shop has too few emails to open the breaker, so one failed attempt also counts.
@@ -133,6 +124,18 @@ public class Routes {
         sending.needsFallback()
             || (sending.isUnavailableFor(email.eventId()) && !sending.status().forced());
     return unavailable && !email.probe() && fallback.state().isActive() ? fallback : primary;
+  }
+
+  /** Only a provider that lacks a capability makes it necessary to read the event here. */
+  private boolean canSend(SelectedProvider provider, ClaimedEmail email) {
+    if (provider.supportsAllMessages()) {
+      return true;
+    }
+    ParsedEvent event = ParsedEvent.of(email.envelope());
+    return event.content() instanceof Content.Template
+        && (provider.supportsAttachments() || email.attachmentBytes() == null)
+        && (provider.supportsBrands()
+            || kinds.brandOf(email.envelope().type(), event.fields()) == null);
   }
 
   /** Checked before each call, because the state can change after the claim. */

@@ -5,6 +5,7 @@ import id.kabar.notification.content.Templates;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.event.Content;
+import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.operator.MaskedAddress;
@@ -86,7 +87,9 @@ public class DeadLetterSummaries {
     if (email == null || original == null) {
       return summary;
     }
-    String to = StoredEvent.of(queries.content(summary.letter().id()).payload()).text("copyTo");
+    String to =
+        StoredEvent.of(queries.content(summary.letter().id()).payload())
+            .text(DerivedEvents.COPY_TO);
     if (to == null) {
       to =
           kinds.copyRecipient(Objects.requireNonNull(summary.kind()), email, original).orElse(null);

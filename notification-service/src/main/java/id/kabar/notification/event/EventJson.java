@@ -1,6 +1,5 @@
-package id.kabar.notification.content;
+package id.kabar.notification.event;
 
-import id.kabar.notification.event.UnreadableRecord;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -13,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Parses the value of a record, within limits on its size and depth. */
-final class EventJson {
+public final class EventJson {
 
   /** Kafka's default limit for a record; order-service accepts no order that comes near it. */
   private static final int MAX_BYTES = 1_048_576;
@@ -33,7 +32,7 @@ final class EventJson {
 
   private EventJson() {}
 
-  static ObjectNode parse(byte @Nullable [] value) {
+  public static ObjectNode parse(byte @Nullable [] value) {
     if (value == null || value.length == 0) {
       throw new UnreadableRecord("the value is empty");
     }
@@ -57,7 +56,7 @@ final class EventJson {
   }
 
   /** Parses JSON that a field has as its text. */
-  static Optional<JsonNode> parseText(String text) {
+  public static Optional<JsonNode> parseText(String text) {
     try {
       return Optional.of(JSON.readTree(text));
     } catch (JacksonException | NumberFormatException e) {
@@ -65,7 +64,7 @@ final class EventJson {
     }
   }
 
-  static byte[] write(ObjectNode event) {
+  public static byte[] write(ObjectNode event) {
     return JSON.writeValueAsBytes(event);
   }
 }
