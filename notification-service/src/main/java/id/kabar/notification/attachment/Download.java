@@ -9,15 +9,18 @@ public sealed interface Download {
   /** All files, verified, in the order of the request. */
   record Complete(List<Attachment> files) implements Download {}
 
+  /** An email is never sent without its files. */
+  sealed interface Incomplete extends Download {}
+
   /** The files were erased with their customer. */
-  record CustomerErased() implements Download {}
+  record CustomerErased() implements Incomplete {}
 
   /** A later request may succeed. */
-  record Unavailable(String detail) implements Download {}
+  record Unavailable(String detail) implements Incomplete {}
 
   /** order-service has no files for the event, so the shop must repeat its request. */
-  record Lost(String detail) implements Download {}
+  record Lost(String detail) implements Incomplete {}
 
   /** The shop or an operator must act first. */
-  record Impossible(String detail) implements Download {}
+  record Impossible(String detail) implements Incomplete {}
 }

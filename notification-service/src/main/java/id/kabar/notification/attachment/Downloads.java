@@ -62,7 +62,7 @@ public class Downloads {
   /** With more bytes of attachments and of a message together, an email is large. */
   public static final long MAX_SMALL_BYTES = 200 * 1024;
 
-  /** Within the margin that every claim has. */
+  /** The download must end before an ordinary claim expires. */
   public static final Duration SMALL_TIMEOUT = Duration.ofSeconds(3);
 
   /** A large email has a longer claim. */

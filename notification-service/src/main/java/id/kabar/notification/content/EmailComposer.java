@@ -91,22 +91,6 @@ public class EmailComposer {
     return byType;
   }
 
-  /**
-   * Whether an email may be composed ahead of its attempt. That requires an original message
-   * without an order, because only an erasure can change it. Check again before sending it.
-   */
-  public boolean mayComposeAhead(ParsedEvent event) {
-    return event.content() instanceof Content.Message
-        && event.lineage().isOriginal()
-        && event.envelope().orderId().equals(event.fields().uuid("emailId"))
-        && !isListedAsErased(event.envelope());
-  }
-
-  /** For an email that waits for a permit, so that those with one need not wait for the list. */
-  public void refreshCorrections() {
-    corrected.refreshAhead();
-  }
-
   /** As {@link #compose(ParsedEvent, RequestForm)}, for a preview. */
   public Optional<Email> compose(Envelope envelope) {
     return compose(ParsedEvent.of(envelope), RequestForm.FIRST).map(MimeConverter::forStaff);
@@ -159,7 +143,8 @@ public class EmailComposer {
                 : it);
   }
 
-  private boolean isListedAsErased(Envelope envelope) {
+  /** Consults the current list of corrected and erased orders. */
+  public boolean isListedAsErased(Envelope envelope) {
     corrected.requireCurrent();
     return corrected.isErased(envelope.orderId(), envelope.eventId());
   }

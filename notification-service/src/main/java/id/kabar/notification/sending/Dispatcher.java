@@ -4,6 +4,7 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
+import id.kabar.notification.sending.Drafts.Draft;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -23,6 +23,7 @@ class Dispatcher {
   private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
 
   private final EmailSender sender;
+  private final Drafts drafts;
   private final ProviderCalls calls;
   private final Routes routes;
   private final ResultWriter writer;
@@ -34,8 +35,14 @@ class Dispatcher {
   private final Semaphore wakeUps = new Semaphore(0);
 
   Dispatcher(
-      EmailSender sender, ProviderCalls calls, Routes routes, ResultWriter writer, Lanes lanes) {
+      EmailSender sender,
+      Drafts drafts,
+      ProviderCalls calls,
+      Routes routes,
+      ResultWriter writer,
+      Lanes lanes) {
     this.sender = sender;
+    this.drafts = drafts;
     this.calls = calls;
     this.routes = routes;
     this.writer = writer;
@@ -89,15 +96,12 @@ class Dispatcher {
    * commits the permit's next mark no earlier.
    */
   private void sendWithPermit(ClaimedEmail email, Route route) {
-    // Without idempotency keys there are few permits, so a download should not occupy one that
-    // another claimed email could use first.
-    EmailSender.Draft draft =
-        held.get() > route.limit() && !route.provider().supportsIdempotencyKeys()
-            ? sender.draft(email, route.timeToSpare()).orElse(null)
-            : null;
+    Draft draft = drafts.composeAhead(email, route, held.get());
     route.acquirePermit();
     try {
-      record(attempt(email, route, draft), route);
+      Result result =
+          isRunning() ? sender.send(email, route, draft) : Retry.notTried(email, Duration.ZERO);
+      record(result, route);
     } finally {
       route.releasePermit();
     }
@@ -110,13 +114,6 @@ class Dispatcher {
     } else {
       writer.writeNow(result);
     }
-  }
-
-  private Result attempt(ClaimedEmail email, Route route, EmailSender.@Nullable Draft draft) {
-    if (!isRunning()) {
-      return Retry.notTried(email, Duration.ZERO);
-    }
-    return draft == null ? sender.send(email, route) : sender.send(email, route, draft);
   }
 
   /** Writes the results that have accumulated, if they are due. */

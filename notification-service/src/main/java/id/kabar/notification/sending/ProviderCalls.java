@@ -1,5 +1,7 @@
 package id.kabar.notification.sending;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
@@ -7,6 +9,7 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.sending.Preparation.Ready;
 import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.FailureClassifier;
@@ -43,6 +46,7 @@ class ProviderCalls {
   private final Routes routes;
   private final MayBeSentWriter mayBeSent;
   private final RateLimit rateLimit;
+  private final Outcomes outcomes;
   private final Retry retry;
   private final Duration claimLifetime;
   private volatile boolean enabled;
@@ -51,11 +55,13 @@ class ProviderCalls {
       Routes routes,
       MayBeSentWriter mayBeSent,
       RateLimit rateLimit,
+      Outcomes outcomes,
       RetryRegistry retries,
       EmailProviders providers) {
     this.routes = routes;
     this.mayBeSent = mayBeSent;
     this.rateLimit = rateLimit;
+    this.outcomes = outcomes;
     this.retry = retries.retry("email");
     this.claimLifetime = providers.claimLifetime();
   }
@@ -85,27 +91,39 @@ class ProviderCalls {
     return enabled && routes.mayCall(route, claimed);
   }
 
-  /** Whom a rejection of an email's sender may concern besides the account. */
-  record SenderOwner(boolean message, boolean brand) {}
-
-  Attempt newAttempt(ClaimedEmail claimed, Outgoing email, SenderOwner owner, Route route) {
-    return new Attempt(claimed, email, owner, route);
+  Outcome send(ClaimedEmail email, Ready ready, Route route) {
+    var attempt = new Attempt(email, ready, route);
+    if (!attempt.mayCall()) {
+      return Outcomes.notCalled(email);
+    }
+    try {
+      return outcomes.accepted(email, route, retry.executeSupplier(attempt::call));
+    } catch (SenderRejected e) {
+      return outcomes.senderRejected(email, route, e.failure(), requireNonNull(ready.nextSender()));
+    } catch (CallFailed e) {
+      return outcomes.callFailed(email, route, e.failure());
+    } catch (HandoverDenied e) {
+      log.warn("Did not send event {}: {}", email.eventId(), e.getMessage());
+      return Outcomes.notCalled(email);
+    } catch (RuntimeException e) { // an error in the provider's adapter
+      return outcomes.internalError(email, route, ready.visibility(), e, attempt.handedOver);
+    }
   }
 
   /** The calls for one claim of an email. */
-  final class Attempt implements Handover {
+  private final class Attempt implements Handover {
 
     private final ClaimedEmail claimed;
-    private final Outgoing email;
-    private final SenderOwner owner;
+    private final Ready ready;
     private final Route route;
     private @Nullable Failure lastFailure;
+
+    /** Whether the last call got so far that the provider may have accepted the email. */
     private boolean handedOver;
 
-    private Attempt(ClaimedEmail claimed, Outgoing email, SenderOwner owner, Route route) {
+    private Attempt(ClaimedEmail claimed, Ready ready, Route route) {
       this.claimed = claimed;
-      this.email = email;
-      this.owner = owner;
+      this.ready = ready;
       this.route = route;
     }
 
@@ -124,32 +142,17 @@ class ProviderCalls {
       Long stored = claimed.lane().isLarge() ? claimed.attachmentBytes() : null;
       return Collections.max(
           List.of(
-              route.provider().maxCallTime(email),
+              route.provider().maxCallTime(ready.content()),
               route.provider().maxCallTime(stored == null ? 0 : stored)));
     }
 
-    /**
-     * Returns the provider's message id. Any other exception than these is an error in the adapter.
-     *
-     * @throws CallFailed with the failure of the last call
-     * @throws SenderRejected if the provider rejects a message's own sender, which says nothing
-     *     about the provider
-     * @throws HandoverDenied if the email must not be sent, and was not
-     */
-    String send() {
-      return retry.executeSupplier(this::call);
-    }
-
-    /** Whether the last call got so far that the provider may have accepted the email. */
-    boolean isHandedOver() {
-      return handedOver;
-    }
-
+    /** Returns the provider's message id. */
     private String call() {
       handedOver = false;
       if (lastFailure != null) {
         prepareRetry(lastFailure);
       }
+      Outgoing email = ready.content();
       Call call =
           Call.start(
               claimed.eventId(), email.to(), routes.isProbe(route, claimed), claimed.shopCopy());
@@ -160,11 +163,11 @@ class ProviderCalls {
       } catch (EmailNotSent e) {
         FailureReport report =
             email.confidential() ? SecretFailures.withoutContent(e.report(), email) : e.report();
-        if (owner.message() && FailureClassifier.rejectsSenderHeaders(e.report())) {
+        if (ready.nextSender() != null && FailureClassifier.rejectsSenderHeaders(e.report())) {
           throw new SenderRejected(Failure.ofOwnSender(report));
         }
         Failure failure =
-            route.state().onFailure(call.failedWith(e.report(), owner.brand()), report);
+            route.state().onFailure(call.failedWith(e.report(), ready.brandSender()), report);
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
       } finally {
@@ -186,6 +189,7 @@ class ProviderCalls {
       }
     }
 
+    /** The adapter calls this just before the provider can accept the email. */
     @Override
     public void begin() {
       if (!handedOver && routes.markedAtClaim() == null) {
@@ -195,14 +199,15 @@ class ProviderCalls {
     }
   }
 
-  static final class SenderRejected extends CallFailed {
+  /** The provider rejects a message's own sender, which says nothing about the provider. */
+  private static final class SenderRejected extends CallFailed {
     private SenderRejected(Failure failure) {
       super(failure, false);
     }
   }
 
   /** Carries a failure through Resilience4j, which calls again if it is retryable. */
-  static sealed class CallFailed extends RuntimeException {
+  private static sealed class CallFailed extends RuntimeException {
 
     private final transient Failure failure;
     private final boolean retryable;

@@ -17,7 +17,6 @@ import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.UnreadableRecord;
-import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
@@ -219,22 +218,6 @@ class MessageEmailsTest {
     when(downloads.message(any(), any())).thenReturn(Optional.empty());
 
     assertThat(composer().compose(event())).isEmpty();
-  }
-
-  @Test
-  void onlyAnOriginalMessageWithoutAnOrderIsComposedAheadUntilItsErasure() {
-    CorrectedOrders corrected = mock();
-    var composer = new EmailComposer(null, null, null, null, null, corrected);
-    Envelope message = event();
-    var ofOrder = new Envelope(id, UUID.randomUUID(), message.type(), message.data());
-    Envelope resend = event("'kind': 'message', 'resendOf': '%s'".formatted(UUID.randomUUID()));
-
-    assertThat(List.of(message, ofOrder, resend))
-        .map(ParsedEvent::of)
-        .map(composer::mayComposeAhead)
-        .containsExactly(true, false, false);
-    when(corrected.isErased(message.orderId(), id)).thenReturn(true);
-    assertThat(composer.mayComposeAhead(ParsedEvent.of(message))).isFalse();
   }
 
   @Test

@@ -15,7 +15,6 @@ import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CyclicBarrier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +27,7 @@ class DispatcherTest {
   private final ProviderCalls calls = mock();
   private final Routes routes = mock(Routes.class, RETURNS_DEEP_STUBS);
   private final ResultWriter writer = mock();
-  private final Dispatcher dispatcher = new Dispatcher(null, calls, routes, writer, null);
+  private final Dispatcher dispatcher = new Dispatcher(null, null, calls, routes, writer, null);
 
   @ParameterizedTest
   @CsvSource({"false, 1, 128", "true, 32, 128", "true, 1, 2", "true, 1, 0"})
@@ -70,7 +69,7 @@ class DispatcherTest {
     when(calls.isEnabled()).thenReturn(true);
     when(routes.choose(any())).thenReturn(route);
 
-    new Dispatcher(mock(), calls, routes, writer, mock())
+    new Dispatcher(mock(), mock(), calls, routes, writer, mock())
         .dispatch(List.of(mock(ClaimedEmail.class)));
 
     verify(route, timeout(60_000)).releasePermit();
@@ -85,21 +84,19 @@ class DispatcherTest {
     Route route = mock(Route.class, RETURNS_DEEP_STUBS);
     EmailSender sender = mock();
     ClaimedEmail email = mock();
-    EmailSender.Draft draft = mock();
+    Drafts drafts = mock();
+    Drafts.Draft draft = mock();
     when(calls.isEnabled()).thenReturn(true);
     when(routes.choose(any())).thenReturn(route);
-    when(route.limit()).thenReturn(1);
-    when(route.timeToSpare()).thenReturn(Duration.ofMillis(1));
-    when(route.provider().supportsIdempotencyKeys()).thenReturn(false);
     var drafting = new CyclicBarrier(2, () -> verify(route, never()).acquirePermit());
-    when(sender.draft(email, Duration.ofMillis(1)))
+    when(drafts.composeAhead(email, route, 2))
         .thenAnswer(
             _ -> {
               drafting.await();
-              return Optional.of(draft);
+              return draft;
             });
 
-    new Dispatcher(sender, calls, routes, writer, mock()).dispatch(List.of(email, email));
+    new Dispatcher(sender, drafts, calls, routes, writer, mock()).dispatch(List.of(email, email));
 
     verify(sender, timeout(60_000).times(2)).send(email, route, draft);
   }

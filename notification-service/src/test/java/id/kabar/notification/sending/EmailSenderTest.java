@@ -1,7 +1,6 @@
 package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
@@ -38,6 +37,7 @@ import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.Drafts.Draft;
 import id.kabar.notification.sending.failure.GivenPolicies;
 import id.kabar.notification.sending.state.GivenRoutes;
 import id.kabar.notification.sending.state.Routes;
@@ -53,7 +53,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +69,7 @@ class EmailSenderTest {
   private final ResultWriter writer = new ResultWriter(mock());
   @AutoClose private final MayBeSentWriter mayBeSent = new MayBeSentWriter(claims, writer);
   private final EmailComposer composer = mock();
+  private final Drafts drafts = new Drafts(composer, mock());
   private final Downloads downloads = mock();
   private final EmailProviders providers = mock();
   private final GivenRoutes given = new GivenRoutes();
@@ -132,7 +132,7 @@ class EmailSenderTest {
               return "id-" + calls.incrementAndGet();
             });
     Routes routes = routes("smtp", server);
-    var dispatcher = new Dispatcher(sender(routes), providerCalls, routes, writer, mock());
+    var dispatcher = new Dispatcher(sender(routes), drafts, providerCalls, routes, writer, mock());
 
     dispatcher.dispatch(
         List.of(GivenEmails.message(), GivenEmails.message(), GivenEmails.message()));
@@ -148,52 +148,20 @@ class EmailSenderTest {
   @ParameterizedTest
   @CsvSource({"-3600, false, 1", "-3600, true, 0", "3, false, 0"})
   void draftIsComposedAgainIfItIsOldOrWasErased(int ageInSeconds, boolean erased, int sent) {
-    when(composer.mayComposeAhead(any())).thenReturn(true, !erased);
     Routes routes = routes("ses", accepting);
-    EmailSender sender = sender(routes);
     ClaimedEmail email = GivenEmails.message();
-    EmailSender.Draft draft = sender.draft(email, Duration.ZERO).orElseThrow();
+    Draft draft = drafts.composeAhead(email, routes.primary(), 20);
     long startedAt = draft.startedAt() - Duration.ofSeconds(ageInSeconds).toNanos();
+    when(composer.isListedAsErased(any())).thenReturn(erased);
     when(composer.compose(any(), any())).thenReturn(Optional.empty());
 
-    sender.send(
-        email,
-        routes.primary(),
-        new EmailSender.Draft(draft.content(), draft.warnings(), startedAt));
+    sender(routes)
+        .send(
+            email,
+            routes.primary(),
+            new Draft(draft.event(), draft.content(), draft.warnings(), startedAt));
 
     assertThat(calls).hasValue(sent);
-  }
-
-  @Test
-  void templateAndUnavailableMessageHaveNoDraft() {
-    EmailSender sender = sender(routes("ses", accepting));
-    assertThat(sender.draft(GivenEmails.claimed(0, null), Duration.ZERO)).isEmpty();
-
-    when(composer.mayComposeAhead(any())).thenReturn(true);
-    when(composer.compose(any(), any())).thenThrow(new IllegalStateException("unavailable"));
-    assertThat(sender.draft(GivenEmails.message(), Duration.ZERO)).isEmpty();
-  }
-
-  @Test
-  void onlyAMessageWaitsForTheDraftOfAnother() throws InterruptedException {
-    EmailSender sender = sender(routes("ses", accepting));
-    var download = new CompletableFuture<Optional<?>>();
-    when(composer.mayComposeAhead(any())).thenReturn(true, true, false);
-    when(composer.compose(any(), any())).thenAnswer(_ -> download.join());
-    Runnable draft = () -> sender.draft(GivenEmails.message(), Duration.ofHours(1));
-    Duration maxWait = Duration.ofMinutes(1);
-    try {
-      Thread.ofPlatform().start(draft);
-      await().atMost(maxWait).until(() -> download.getNumberOfDependents() > 0);
-
-      Thread message = Thread.ofPlatform().start(draft);
-      await().atMost(maxWait).until(message::getState, Thread.State.TIMED_WAITING::equals);
-
-      Thread template = Thread.ofPlatform().start(draft);
-      assertThat(template.join(maxWait)).isTrue();
-    } finally {
-      download.complete(Optional.empty());
-    }
   }
 
   @Test
@@ -502,23 +470,24 @@ class EmailSenderTest {
 
   private Result send(EmailProvider provider, ClaimedEmail email) {
     Routes routes = routes("ses", provider);
-    return sender(routes).send(email, routes.primary());
+    return sender(routes).send(email, routes.primary(), null);
   }
 
   private EmailSender sender(Routes routes) {
     var retry = RetryConfig.custom().waitDuration(Duration.ofMillis(1));
     ProviderCalls.emailRetry().customize(retry);
+    var outcomes =
+        new Outcomes(GivenPolicies.retries(), given.sending(), new SimpleMeterRegistry());
     providerCalls =
-        new ProviderCalls(routes, mayBeSent, mock(), RetryRegistry.of(retry.build()), providers);
+        new ProviderCalls(
+            routes, mayBeSent, mock(), outcomes, RetryRegistry.of(retry.build()), providers);
     providerCalls.setEnabled(true);
+    var preparer = new EmailPreparer(composer, drafts, downloads, providerCalls, outcomes);
     return new EmailSender(
-        composer,
-        downloads,
-        providerCalls,
         GivenPolicies.repeats(),
-        GivenPolicies.retries(),
+        preparer,
+        providerCalls,
         given.sending(),
-        ObservationRegistry.NOOP,
-        new SimpleMeterRegistry());
+        ObservationRegistry.NOOP);
   }
 }

@@ -66,17 +66,21 @@ public final class GivenEmails {
   }
 
   private static ClaimedEmail requested(String field) {
+    return requested(field, false, Lane.SMALL);
+  }
+
+  static ClaimedEmail requested(String field, boolean ofOrder, Lane lane) {
     UUID id = UUID.randomUUID();
     byte[] data = ("{" + field + ",\"emailId\":\"" + id + "\"}").getBytes(UTF_8);
     return new ClaimedEmail(
-        new Envelope(id, id, "any", data),
+        new Envelope(id, ofOrder ? UUID.randomUUID() : id, "any", data),
         "claim",
         Map.of(),
         0,
         null,
         false,
         false,
-        Lane.SMALL,
+        lane,
         null,
         System.nanoTime(),
         RequestForm.FIRST);

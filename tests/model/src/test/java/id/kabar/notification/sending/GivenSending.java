@@ -6,11 +6,10 @@ import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.Result;
-import id.kabar.notification.sending.EmailSender.Draft;
+import id.kabar.notification.sending.Drafts.Draft;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingState;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +42,9 @@ public final class GivenSending {
             .flatMap(request -> service.getBean(Claims.class).claim(request).stream())
             .toList();
     for (ClaimedEmail email : claimed) {
-      if (!hasIdempotencyKeys()) {
-        service
-            .getBean(EmailSender.class)
-            .draft(email, Duration.ZERO)
-            .ifPresent(it -> drafts.put(email, it));
-      }
+      Route route = service.getBean(Routes.class).choose(email);
+      drafts.put(
+          email, service.getBean(Drafts.class).composeAhead(email, route, Integer.MAX_VALUE));
     }
     return claimed;
   }
@@ -67,11 +63,11 @@ public final class GivenSending {
     try {
       EmailSender sender = service.getBean(EmailSender.class);
       Draft draft = drafts.remove(email);
-      result =
+      Draft unaged =
           draft == null
-              ? sender.send(email, route)
-              : sender.send(
-                  email, route, new Draft(draft.content(), draft.warnings(), System.nanoTime()));
+              ? null
+              : new Draft(draft.event(), draft.content(), draft.warnings(), System.nanoTime());
+      result = sender.send(email, route, unaged);
     } finally {
       calls.setEnabled(false);
     }

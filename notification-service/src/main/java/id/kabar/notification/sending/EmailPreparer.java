@@ -1,0 +1,111 @@
+package id.kabar.notification.sending;
+
+import id.kabar.notification.attachment.Download;
+import id.kabar.notification.attachment.Downloads;
+import id.kabar.notification.attachment.RequestAttachments;
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.event.ParsedEvent;
+import id.kabar.notification.event.SenderForm;
+import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.ContentIds;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.RawEmail;
+import id.kabar.notification.sending.Drafts.Draft;
+import id.kabar.notification.sending.Preparation.Ended;
+import id.kabar.notification.sending.Preparation.Ready;
+import id.kabar.notification.sending.state.Route;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Composes an email, attaches its files, and checks that the provider can send all of it. */
+@Component
+class EmailPreparer {
+
+  private final EmailComposer composer;
+  private final Drafts drafts;
+  private final Downloads downloads;
+  private final ProviderCalls calls;
+  private final Outcomes outcomes;
+
+  EmailPreparer(
+      EmailComposer composer,
+      Drafts drafts,
+      Downloads downloads,
+      ProviderCalls calls,
+      Outcomes outcomes) {
+    this.composer = composer;
+    this.drafts = drafts;
+    this.downloads = downloads;
+    this.calls = calls;
+    this.outcomes = outcomes;
+  }
+
+  Preparation prepare(ClaimedEmail email, Route route, @Nullable Draft draft) {
+    ParsedEvent event = draft == null ? ParsedEvent.of(email.envelope()) : draft.event();
+    try {
+      Optional<Outgoing> content =
+          drafts.use(draft).or(() -> composer.compose(event, email.form()));
+      if (content.isEmpty()) {
+        return new Ended(Outcomes.erased(email));
+      }
+      return switch (content.get()) {
+        case Email fields -> attach(email, event, fields, route);
+        case RawEmail mime when route.provider().supportsRawEmails() -> ready(email, event, mime);
+        case RawEmail mime ->
+            attach(email, event, MimeConverter.convert(mime, route.provider()::hasFieldFor), route);
+      };
+    } catch (RuntimeException e) {
+      return new Ended(outcomes.notComposed(email, route, event.visibility(), e));
+    }
+  }
+
+  private Preparation attach(ClaimedEmail email, ParsedEvent event, Email content, Route route) {
+    RequestAttachments requested = RequestAttachments.of(event);
+    if (requested.isEmpty() && content.attachments().isEmpty()) {
+      return readyIfSupported(email, event, content, route);
+    }
+    if (!route.provider().supportsAttachments()) {
+      return new Ended(Outcomes.attachmentsUnsupported(email, route));
+    }
+    if (!calls.isOpen(route, email)) { // the download would be wasted
+      return new Ended(Outcomes.notCalled(email));
+    }
+    return switch (downloads.download(requested, Lanes.downloadTimeout(email.lane()))) {
+      case Download.Complete(List<Attachment> files) ->
+          readyIfSupported(email, event, withFiles(content, files), route);
+      case Download.Incomplete cause -> new Ended(Outcomes.notDownloaded(email, cause));
+    };
+  }
+
+  private static Email withFiles(Email content, List<Attachment> files) {
+    Stream<Attachment> added = files.stream().map(file -> ContentIds.inlineIfShown(file, content));
+    return content.withAttachments(Stream.concat(content.attachments().stream(), added).toList());
+  }
+
+  private Preparation readyIfSupported(
+      ClaimedEmail email, ParsedEvent event, Email content, Route route) {
+    if (content.hasInlineAttachments() && !route.provider().supportsInlineAttachments()) {
+      return new Ended(Outcomes.inlineAttachmentsUnsupported(email, route));
+    }
+    if (composer.hasBrandSender(content) && !route.provider().supportsBrands()) {
+      return new Ended(Outcomes.brandsUnsupported(email, route));
+    }
+    return ready(email, event, content);
+  }
+
+  private Ready ready(ClaimedEmail email, ParsedEvent event, Outgoing content) {
+    SenderForm nextSender =
+        composer
+            .senderFallback(event, content)
+            .filter(next -> next.compareTo(email.form().sender()) > 0)
+            .orElse(null);
+    return new Ready(
+        content, event.visibility(), nextSender, composer.hasOwnSender(event, content));
+  }
+}
