@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.IntFunction;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Claims emails as the sending state, the free capacity and the rate limit allow. */
+/**
+ * Claims emails as the sending state, the free capacity and the rate limit allow, and dispatches
+ * them. {@link Turns} chooses the lane.
+ */
 @Component
-class Claimer {
+class Claimer implements Turns.Queues {
 
   /** How far ahead of its rate limit slot an email is claimed: two polls. */
   private static final Duration MAX_SLOT_WAIT = Duration.ofSeconds(1);
@@ -47,7 +50,7 @@ class Claimer {
   /** The lanes that may hold due emails that are not claimed. */
   private final Set<Lane> backlog = ConcurrentHashMap.newKeySet();
 
-  private final BulkTurns bulkTurns = new BulkTurns();
+  private final Turns turns = new Turns(this);
   private long idlePolls;
 
   Claimer(
@@ -95,98 +98,89 @@ class Claimer {
                 && !dispatcher.isIdle()
             ? List.copyOf(backlog)
             : List.of();
-    boolean claimed = false;
-    for (Lane lane : lanes.inTurn(/* bulk= */ true)) {
-      while (claimDue(lane, bulkTurns.owedTo(lane, backlog.contains(Lane.LARGE)))) {
-        claimed = true;
-      }
-    }
-    for (Lane lane : lanes.inTurn(/* bulk= */ false)) {
-      claimed |= claimDue(lane, Integer.MAX_VALUE);
-    }
-    bulkTurns.endBatch();
-    for (Lane lane : lanes.inTurn(/* bulk= */ true)) {
-      claimed |= hasUnusedTurns(lane) && claimDue(lane, Integer.MAX_VALUE);
-    }
+    boolean claimed = turns.claimBatch();
     backlog.addAll(afterProbe);
     return claimed;
   }
 
-  private boolean claimDue(Lane lane, int turns) {
-    if (turns == 0 || !backlog.remove(lane)) {
-      return false;
-    }
-    return switch (sending.status().mode()) {
-      case ACTIVE ->
-          withCapacity(
-              lane, turns, routes.primary(), limit -> claimForPrimary(lane, limit, claims::claim));
-      case PROBING -> claimProbe(lane, claims::claimProbe) || claimForFallback(lane, turns);
-      case SUSPENDED ->
-          claimProbe(lane, claims::claimUntriedProbe) || claimForFallback(lane, turns);
-    };
+  @Override
+  public boolean hasDueEmails(Lane lane) {
+    return backlog.contains(lane);
   }
 
-  /** Whether no other email waits for the capacity that a bulk lane would take. */
-  private boolean hasUnusedTurns(Lane bulk) {
-    if (backlog.contains(Lane.SMALL)) {
-      return false;
-    }
-    return !backlog.contains(Lane.LARGE)
-        || (!bulk.isLarge()
-            && lanes.room(Lane.LARGE, routes.activeFallback().orElseGet(routes::primary).limit())
-                == 0);
+  @Override
+  public boolean hasRoomForLargeEmail() {
+    return lanes.room(Lane.LARGE, routes.activeFallback().orElseGet(routes::primary).limit()) > 0;
   }
 
-  private boolean claimProbe(Lane lane, Function<ClaimRequest, List<ClaimedEmail>> claim) {
-    // Without a limit by permits, so that the fallback's emails do not keep a probe from starting.
-    if (lanes.room(lane, Integer.MAX_VALUE) == 0 || !claimForPrimary(lane, 1, claim)) {
-      return false;
+  @Override
+  public List<ClaimedEmail> claim(Lane lane, int limit) {
+    if (!backlog.remove(lane)) {
+      return List.of();
     }
-    sending.refresh(); // the probe's lease has suspended sending again
-    return true;
+    SendingMode mode = sending.status().mode();
+    if (mode == SendingMode.ACTIVE) {
+      return withCapacity(
+          lane, limit, routes.primary(), free -> claimForPrimary(lane, free, claims::claim));
+    }
+    List<ClaimedEmail> probe =
+        claimProbe(
+            lane, mode == SendingMode.PROBING ? claims::claimProbe : claims::claimUntriedProbe);
+    return probe.isEmpty() ? claimForFallback(lane, limit) : probe;
   }
 
-  private boolean claimForPrimary(
+  private List<ClaimedEmail> withCapacity(
+      Lane lane, int limit, Route route, IntFunction<List<ClaimedEmail>> claim) {
+    int capacity = Math.min(dispatcher.freeCapacity(route), lanes.room(lane, route.limit()));
+    if (capacity == 0) {
+      backlog.add(lane); // the next result frees capacity
+      return List.of();
+    }
+    return claim.apply(Math.min(capacity, limit));
+  }
+
+  private List<ClaimedEmail> claimForPrimary(
       Lane lane, int limit, Function<ClaimRequest, List<ClaimedEmail>> claim) {
     return rateLimit.isEnabled()
         ? claimWithinRate(lane, limit, claim)
         : dispatch(lane, claim.apply(request(lane, limit)), limit);
   }
 
-  private boolean claimForFallback(Lane lane, int turns) {
-    Route fallback = routes.activeFallback().orElse(null);
-    return fallback != null
-        && withCapacity(
-            lane,
-            turns,
-            fallback,
-            limit ->
-                dispatch(
-                    lane,
-                    claims.claimForFallback(request(lane, limit), fallback.provider()),
-                    limit));
-  }
-
-  private boolean withCapacity(Lane lane, int turns, Route route, Predicate<Integer> claim) {
-    int capacity = Math.min(dispatcher.freeCapacity(route), lanes.room(lane, route.limit()));
-    if (capacity == 0) {
-      backlog.add(lane); // the next result frees capacity
-      return false;
+  private List<ClaimedEmail> claimProbe(
+      Lane lane, Function<ClaimRequest, List<ClaimedEmail>> claim) {
+    // Without a limit by permits, so that the fallback's emails do not keep a probe from starting.
+    List<ClaimedEmail> probe =
+        lanes.room(lane, Integer.MAX_VALUE) == 0 ? List.of() : claimForPrimary(lane, 1, claim);
+    if (!probe.isEmpty()) {
+      sending.refresh(); // the probe's lease has suspended sending again
     }
-    return claim.test(Math.min(capacity, turns));
+    return probe;
   }
 
-  private boolean dispatch(Lane lane, List<ClaimedEmail> emails, int limit) {
-    emails.forEach(bulkTurns::onClaimed);
+  private List<ClaimedEmail> claimForFallback(Lane lane, int limit) {
+    Route fallback = routes.activeFallback().orElse(null);
+    if (fallback == null) {
+      return List.of();
+    }
+    return withCapacity(
+        lane,
+        limit,
+        fallback,
+        free ->
+            dispatch(
+                lane, claims.claimForFallback(request(lane, free), fallback.provider()), free));
+  }
+
+  private List<ClaimedEmail> dispatch(Lane lane, List<ClaimedEmail> emails, int limit) {
     dispatcher.dispatch(emails);
     if (emails.size() == limit) {
       backlog.add(lane);
     }
-    return !emails.isEmpty();
+    return emails;
   }
 
   /** Claims and reserves slots in one transaction, so that no slot is reserved and left unused. */
-  private boolean claimWithinRate(
+  private List<ClaimedEmail> claimWithinRate(
       Lane lane, int limit, Function<ClaimRequest, List<ClaimedEmail>> claim) {
     record Scheduled(List<ClaimedEmail> emails, Duration delay) {}
     Scheduled scheduled =
@@ -200,9 +194,8 @@ class Claimer {
               }
               return new Scheduled(emails, rateLimit.reserve(emails.size()));
             });
-    scheduled.emails().forEach(bulkTurns::onClaimed);
     dispatcher.dispatch(scheduled.emails(), scheduled.delay(), rateLimit.interval());
-    return !scheduled.emails().isEmpty();
+    return scheduled.emails();
   }
 
   ClaimRequest request(Lane lane, int limit) {

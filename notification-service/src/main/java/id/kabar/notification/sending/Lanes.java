@@ -7,15 +7,13 @@ import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.springframework.stereotype.Component;
 
 /**
- * Shares an instance between small and large emails. A large email is claimed only when there is
- * room for it, so it waits in the inbox, without a claim, a permit or a rate limit slot.
+ * Limits the memory, permits and time that large emails take. A large email is claimed only when
+ * there is room for it, so it waits in the inbox, without a claim, a permit or a rate limit slot.
  */
 @Component
 class Lanes {
@@ -23,16 +21,10 @@ class Lanes {
   /** The last email may exceed it, so that no email is too large to be sent. */
   private static final long MAX_LARGE_BYTES = 12 * 1024 * 1024;
 
-  /** Where permits or the rate limit are scarce, every tenth email is a large one. */
-  private static final int SMALL_PER_LARGE = 9;
-
   private static final Duration LARGE_CALL = SelectedProvider.MAX_UPLOAD_TIME.plusSeconds(10);
 
   /** The sizes of the claimed emails of all lanes that have attachments. */
   private final List<Long> sizes = new ArrayList<>();
-
-  /** By whether the emails are bulk. */
-  private final Map<Boolean, Long> smallSinceLarge = new HashMap<>();
 
   private int largeEmails;
   private long largeBytes;
@@ -51,12 +43,6 @@ class Lanes {
     }
     return (ordinary.compareTo(LARGE_CALL) > 0 ? ordinary : LARGE_CALL)
         .plus(Downloads.LARGE_TIMEOUT);
-  }
-
-  /** The order in which the two bulk lanes, or the two others, get the free capacity. */
-  synchronized List<Lane> inTurn(boolean bulk) {
-    boolean largeFirst = smallSinceLarge.getOrDefault(bulk, 0L) >= SMALL_PER_LARGE;
-    return List.of(Lane.of(largeFirst, bulk), Lane.of(!largeFirst, bulk));
   }
 
   /**
@@ -85,9 +71,6 @@ class Lanes {
     if (email.lane().isLarge()) {
       largeEmails++;
       largeBytes += bytes(email);
-      smallSinceLarge.remove(email.lane().isBulk());
-    } else { // a small email that always fails must not be the only probe
-      smallSinceLarge.merge(email.lane().isBulk(), email.probe() ? SMALL_PER_LARGE : 1L, Long::sum);
     }
   }
 

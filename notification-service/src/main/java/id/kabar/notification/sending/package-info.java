@@ -1,8 +1,17 @@
 /**
- * Takes emails from the inbox to the provider, and records the results. In order: {@code SendLoop},
- * {@code Claimer}, {@code Dispatcher}, {@code EmailSender}, {@code ProviderCalls}, {@code
- * MayBeSentWriter}, {@code ResultWriter}. {@code Lanes} limits the large emails. It uses {@code
- * state}, and both use {@code failure}.
+ * Takes emails from the inbox to the provider, and records the results.
+ *
+ * <ol>
+ *   <li>{@code SendLoop} has {@code Claimer} claim due emails, in the order that {@code Turns}
+ *       decides.
+ *   <li>{@code Dispatcher} gives each email a thread and a permit.
+ *   <li>{@code EmailSender} makes the attempt: {@code EmailPreparer} builds the email, {@code
+ *       ProviderCalls} sends it, and {@code Outcomes} names the result.
+ *   <li>{@code ResultWriter} records the result in the ledger.
+ * </ol>
+ *
+ * <p>The package {@code state} has the providers' states, and {@code failure} the circuit breaker
+ * and the policies for retries.
  */
 @NullMarked
 package id.kabar.notification.sending;

@@ -5,14 +5,11 @@ import static id.kabar.notification.inbox.Lane.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,17 +40,6 @@ class LanesTest {
 
     lanes.onFinished(email);
     assertThat(lanes.room(LARGE, permits)).isOne();
-  }
-
-  @Test
-  void largeEmailsGetEveryTenthOfScarceSlots() {
-    List<Lane> served = new ArrayList<>();
-    for (int slot = 0; slot < 100; slot++) {
-      served.add(lanes.inTurn(false).getFirst());
-      lanes.onClaimed(GivenEmails.withFile(served.getLast(), 1, null));
-    }
-
-    assertThat(served).startsWith(SMALL).filteredOn(LARGE::equals).hasSize(10);
   }
 
   /** Other instances take over a claim that is longer than {@code claim_is_live} allows. */
