@@ -2,6 +2,79 @@
 -- Edit only the comment above each table. This command generates the rest, with pg_dump 18:
 -- ./mvnw verify -pl :service-support -am -Dit.test=SchemaFilesIT -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.regenerate=true
 
+CREATE VIEW public.new_email AS
+ SELECT place,
+    event_id,
+    order_id,
+    type,
+    occurred_at,
+    reported_at,
+    sequence,
+    follows,
+    copy_of,
+    replayed,
+    report_key,
+    taken_at,
+    recovered_from,
+    origin,
+    record_key,
+    payload,
+    headers
+   FROM json_to_recordset('[]'::json) email(place integer, event_id uuid, order_id uuid, type text, occurred_at timestamp with time zone, reported_at timestamp with time zone, sequence integer, follows uuid, copy_of uuid, replayed boolean, report_key uuid, taken_at timestamp with time zone, recovered_from timestamp with time zone, origin json, record_key text, payload text, headers text);
+
+CREATE FUNCTION public.account_for_lost_data(emails public.new_email[], added uuid[], unsent uuid[], repeated uuid[]) RETURNS integer
+    LANGUAGE plpgsql
+    AS $$
+declare
+    completed bigint[];
+    withheld integer;
+begin
+    -- enqueue.sql calls this after it has added the emails. The result is the number that became dead letters.
+    -- On an ordinary day, only record_report in step 3 writes anything.
+
+    -- 1. Mark the emails that may have been sent without a record.
+    perform mark_possibly_sent(event_id, min(since))
+    from unnest(emails) n, possibly_sent_since(coalesce(copy_of, event_id), occurred_at,
+                                               reported_at => reported_at, taken_at => taken_at, recovered_from => recovered_from)
+    group by event_id
+    having event_id = any(added) and not exists (select from processed_event where event_id = n.event_id offset 0);
+
+    -- 2. Complete the dead letters of events and requests that order-service had lost, and mark them as replayed.
+    if unsent <> '{}' then
+        with updated as (
+            update dead_letter d
+            set (order_id, payload, headers) = (
+                    select order_id, decode(payload, 'base64'), cast(headers as json)
+                    from unnest(emails) where event_id = d.event_id limit 1)
+            where event_id = any(unsent)
+              and (payload = '' or event_id = any(repeated))
+            returning id
+        )
+        select array(table updated) into completed;
+        perform replay_dead_letters(completed);
+    end if;
+
+    -- 3. Withhold a report that is known under another event id, as after a restore of orders.
+    with reports as materialized (
+        select withhold_repeated_report(event_id, record_report(report_key, event_id)) as is_withheld
+        from unnest(emails)
+        where report_key is not null and added <> '{}'
+        group by report_key, event_id
+        order by report_key, min(place)
+    )
+    select count(*) into withheld from reports where is_withheld;
+
+    -- 4. Keep the time of each lost row of the shop's outbox, in case the ledger's own loss is detected only later.
+    insert into unrecorded_event (event_id, occurred_at)
+    select event_id, least(taken_at, recovered_from)
+    from unnest(emails)
+    where recovered_from is not null and copy_of is null
+    order by event_id
+    on conflict (event_id) do nothing;
+
+    return withheld;
+end $$;
+
 CREATE FUNCTION public.add_items_of_older_version() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -396,6 +469,25 @@ begin
 	return convert_from(payload, 'UTF8')::json ->> 'secret' is not distinct from 'true';
 end $$;
 
+CREATE FUNCTION public.is_still_to_be_sent(email public.new_email, ledger_state text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+begin
+    -- An email that is in the ledger and has left the inbox is ordinarily a duplicate: it is sent, erased,
+    -- dead-lettered or discarded. These are the exceptions.
+    if repeats_lost_request(email) then
+        return true;
+    elsif email.copy_of is not null then
+        return false;
+    elsif ledger_state = 'UNSENT' then
+        -- Version 0.1.0 has replayed it through Kafka, or no dead letter has its payload.
+        return email.replayed or not exists (
+            select from dead_letter
+            where event_id = email.event_id and state in ('OPEN', 'DISCARDED') and payload is distinct from '');
+    end if;
+    return ledger_state = 'SENDING'; -- its attempt has no result, and only a claim from the inbox can take it over
+end $$;
+
 -- The ledger: each email's claim and outcome. Its primary key removes duplicates.
 CREATE TABLE public.processed_event (
     event_id uuid NOT NULL,
@@ -707,6 +799,17 @@ begin
     set other_event_id = coalesce(nullif(event, r.event_id), r.other_event_id), received_at = now()
     returning coalesce(nullif(r.event_id, event), r.other_event_id) into other;
     return other;
+end $$;
+
+CREATE FUNCTION public.repeats_lost_request(email public.new_email) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+begin
+    -- The email failed because order-service had lost its request, which the shop has now repeated.
+    return exists (
+        select from dead_letter
+        where event_id = email.event_id and state = 'OPEN'
+          and (cause = 'UNEXPECTED' and order_id <> email.order_id or reason = 'REQUEST_LOST'));
 end $$;
 
 CREATE FUNCTION public.replay_dead_letters(ids bigint[], kind text DEFAULT NULL::text, due jsonb DEFAULT NULL::jsonb) RETURNS integer

@@ -64,7 +64,7 @@ public class Inbox {
   }
 
   /**
-   * An email as the statement reads it.
+   * An email as the row type {@code new_email} has it.
    *
    * @param takenAt no server applied its row of the shop's outbox earlier
    * @param recoveredFrom set if order-service had lost that row
