@@ -630,6 +630,16 @@ begin
     return true;
 end $$;
 
+CREATE FUNCTION public.needs_primary_provider(fallback json, has_files boolean, branded boolean, is_message boolean, unknown_since timestamp with time zone, unknown_provider text) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    -- The fallback provider cannot send all of the email, or another provider may have accepted it.
+    select has_files and not (fallback ->> 'attachments')::boolean
+           or case when unknown_since is not null then unknown_provider is distinct from fallback ->> 'identity'
+                   else branded and not (fallback ->> 'brands')::boolean or is_message and not (fallback ->> 'messages')::boolean
+              end
+$$;
+
 CREATE FUNCTION public.note_finished_email() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -1058,6 +1068,16 @@ begin
                 from processed_event
                 where order_id = its_order)
             or (select bool_or(event_id is null) from dead_letter where order_id = its_order)) is not true;
+end $$;
+
+CREATE FUNCTION public.waits_for_restored_outcome(unknown_since timestamp with time zone, unknown_provider text, key_windows json) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+begin
+    -- After a restore, the email would be repeated under its idempotency key. It waits up to an hour for the outcome
+    -- in its row of the shop's outbox, which may say that it was discarded.
+    return unknown_since <= (select wanted_at from outcome_recovery where wanted_at > now() - interval '1 hour')
+           and idempotency_key_is_valid(unknown_since, unknown_provider, key_windows);
 end $$;
 
 CREATE FUNCTION public.want_outcomes() RETURNS trigger

@@ -198,26 +198,16 @@ public class Claims {
     return email.eventId() + email.claim();
   }
 
+  /**
+   * Repeats the statement, with a wider window, while emails that must wait hide the ready ones.
+   */
   private List<ClaimedEmail> claimDue(
       ClaimRequest request,
       Mode mode,
       @Nullable SelectedProvider fallback,
       OffsetDateTime dueFrom) {
     String token = INSTANCE + UUID.randomUUID();
-    Map<String, Object> parameters = new HashMap<>(rules);
-    parameters.put("claim", token);
-    parameters.put("lifetime", request.lifetime().toString());
-    parameters.put("sendingThrough", Objects.requireNonNullElse(request.sendingThrough(), ""));
-    parameters.put("large", request.lane().isLarge());
-    parameters.put("bulk", request.lane().isBulk());
-    parameters.put("mode", mode.name());
-    parameters.put("fallback", fallback == null ? "" : fallback.identity());
-    parameters.put("withoutAttachments", fallback != null && !fallback.supportsAttachments());
-    parameters.put("withoutBrands", fallback != null && !fallback.supportsBrands());
-    parameters.put("withoutMessages", fallback != null && !fallback.supportsAllMessages());
-    parameters.put("fixedBytes", Rows.of(request.fixedBytes()));
-    parameters.put("dueFrom", dueFrom);
-    parameters.put("seen", checkpoints.requiredPosition());
+    Map<String, Object> parameters = parameters(request, token, mode, fallback, dueFrom);
     long now = System.nanoTime();
     List<ClaimedEmail> claimed = new ArrayList<>();
     int window = mode.isProbe() ? PROBE_CANDIDATES : request.limit();
@@ -247,17 +237,53 @@ public class Claims {
       if (rows.size() < window) {
         break;
       }
-      int skipped = (int) rows.stream().filter(row -> row.email() == null).count();
-      boolean onlyLarge = rows.stream().allMatch(row -> row.status().equals("LARGE"));
-      window =
-          Math.max(
-              request.limit(),
-              onlyLarge ? WIDE_WINDOW : Math.min(4 * Math.min(window, skipped), WIDE_WINDOW));
+      window = Math.max(request.limit(), nextWindow(window, rows));
     }
     if (request.sendingThrough() != null) {
       checkpoints.noteClaimed(claimed.size());
     }
     return claimed;
+  }
+
+  private Map<String, Object> parameters(
+      ClaimRequest request,
+      String token,
+      Mode mode,
+      @Nullable SelectedProvider fallback,
+      OffsetDateTime dueFrom) {
+    Map<String, Object> parameters = new HashMap<>(rules);
+    parameters.put("claim", token);
+    parameters.put("lifetime", request.lifetime().toString());
+    parameters.put("sendingThrough", Objects.requireNonNullElse(request.sendingThrough(), ""));
+    parameters.put("large", request.lane().isLarge());
+    parameters.put("bulk", request.lane().isBulk());
+    parameters.put("mode", mode.name());
+    parameters.put("fallback", fallback == null ? "{}" : capabilitiesOf(fallback));
+    parameters.put("fixedBytes", Rows.of(request.fixedBytes()));
+    parameters.put("dueFrom", dueFrom);
+    parameters.put("seen", checkpoints.requiredPosition());
+    return parameters;
+  }
+
+  private static String capabilitiesOf(SelectedProvider provider) {
+    return Rows.of(
+        Map.of(
+            "identity",
+            provider.identity(),
+            "attachments",
+            provider.supportsAttachments(),
+            "brands",
+            provider.supportsBrands(),
+            "messages",
+            provider.supportsAllMessages()));
+  }
+
+  private static int nextWindow(int window, List<Inspected> rows) {
+    if (rows.stream().allMatch(row -> row.status().equals("TOO_LARGE_FOR_LANE"))) {
+      return WIDE_WINDOW;
+    }
+    int skipped = (int) rows.stream().filter(row -> row.email() == null).count();
+    return Math.min(4 * Math.min(window, skipped), WIDE_WINDOW);
   }
 
   private static ClaimedEmail email(ResultSet row, String token, Mode mode, Lane lane, long now)
@@ -296,7 +322,7 @@ public class Claims {
 
   /** A dead letter taken from the topic may carry another event, which would then be sent twice. */
   private List<ClaimedEmail> sendable(List<Inspected> rows) {
-    metrics.duplicates(rows.stream().filter(row -> row.status().equals("FINISHED")).count());
+    metrics.duplicates(rows.stream().filter(row -> row.status().equals("DUPLICATE")).count());
     List<ClaimedEmail> sendable = new ArrayList<>();
     for (Inspected row : rows) {
       ClaimedEmail email = row.email();
