@@ -86,11 +86,12 @@ public class Outbox {
   }
 
   /**
-   * Appends the event, with the trace that is going on.
+   * Inserts the event in the caller's transaction, with the current trace in its {@code
+   * traceparent} header. The relays can publish it only after that transaction commits.
    *
-   * @throws EventTooLarge if its topic would reject it
-   * @throws org.springframework.transaction.IllegalTransactionStateException without a transaction:
-   *     there would be nothing the event is committed with
+   * @throws EventTooLarge if its payload and headers together exceed {@code outbox.max-payload}
+   * @throws org.springframework.transaction.IllegalTransactionStateException if no transaction is
+   *     active, because the event must commit together with the change that it describes
    */
   @Transactional(propagation = Propagation.MANDATORY)
   public void append(Event event) {
