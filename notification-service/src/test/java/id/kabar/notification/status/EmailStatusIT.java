@@ -1,11 +1,14 @@
 package id.kabar.notification.status;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.sending.state.SendingState;
@@ -13,18 +16,27 @@ import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
+import id.kabar.notification.support.list.GivenList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.io.ClassPathResource;
 
-/** The status that follows from what is stored about an email, and how its history shows it. */
+/** Checks the table in docs/reference/email-states.md against the database and the code. */
 @Tag("slow")
 @Tag("sql")
 class EmailStatusIT {
@@ -33,66 +45,110 @@ class EmailStatusIT {
 
   private static final DeadLetterQueries deadLetters = store.create(DeadLetterQueries.class);
   private static final HistoryQueries queries = new HistoryQueries(store.jdbc, deadLetters);
+  private static final EmailStatuses statuses = statuses();
+  private static final GivenList list = new GivenList(store, new Situations(queries, statuses));
 
   /** Also the id of its order. */
   private final UUID email = UUID.randomUUID();
 
+  /** A row of the table. An empty cell is an empty string. */
+  record Row(
+      String name,
+      String inbox,
+      String ledger,
+      String deadLetter,
+      String others,
+      String status,
+      EmailState state,
+      Situation situation,
+      NextActor nextActor,
+      String outcome) {
+
+    static Row of(List<String> cells) {
+      return new Row(
+          cells.get(0),
+          cells.get(1),
+          cells.get(2),
+          cells.get(3),
+          cells.get(4),
+          cells.get(5),
+          EmailState.valueOf(cells.get(6)),
+          Situation.valueOf(cells.get(7)),
+          NextActor.valueOf(cells.get(8)),
+          cells.get(9));
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  @AfterEach
+  void removeEmail() {
+    store.empty();
+    store.run("delete from expected_event; delete from resend; delete from delivery_report");
+  }
+
   @ParameterizedTest
-  @CsvSource(
-      useHeadersInDisplayName = true,
-      textBlock =
-          """
-          ledger,  inbox, dead letter,                    report,    status,      history,     next actor
-          ,        true,  ,                               ,          QUEUED,      WAITING,     KABAR
-          SENDING, true,  ,                               ,          QUEUED,      SENDING,     KABAR
-          UNSENT,  true,  ,                               ,          QUEUED,      WAITING,     KABAR
-          UNSENT,  true,  REPLAYED REJECTED,              ,          QUEUED,      WAITING,     KABAR
-          UNSENT,  false, REPLAYED REJECTED,              ,          DEAD_LETTER, WAITING,     KABAR
-          UNSENT,  false, OPEN REJECTED,                  ,          DEAD_LETTER, DEAD_LETTER, PERSON
-          UNSENT,  false, OPEN PROVIDER_UNAVAILABLE,      ,          DEAD_LETTER, DEAD_LETTER, KABAR
-          UNSENT,  true,  OPEN REJECTED,                  ,          QUEUED,      WAITING,     KABAR
-          ERASED,  false, OPEN REJECTED,                  ,          ERASED,      ERASED,      NOBODY
-          UNSENT,  false, DISCARDED REJECTED,             ,          DISCARDED,   DISCARDED,   NOBODY
-          UNSENT,  false, ,                               ,          ,            PRUNED,      NOBODY
-          ERASED,  false, RESOLVED REJECTED,              ,          ERASED,      ERASED,      NOBODY
-          SENT,    false, ,                               ,          SENT,        SENT,        NOBODY
-          SENT,    false, OPEN REJECTED,                  ,          SENT,        SENT,        NOBODY
-          SENT,    false, ,                               DELIVERED, SENT,        DELIVERED,   NOBODY
-          SENT,    false, OPEN BOUNCED,                   BOUNCED,   SENT,        BOUNCED,     PERSON
-          SENT,    false, DISCARDED BOUNCED,              BOUNCED,   SENT,        BOUNCED,     NOBODY
-          SENT,    false, OPEN NOT_SENT_BY_PROVIDER,      FAILED,    DEAD_LETTER, DEAD_LETTER, PERSON
-          SENT,    false, DISCARDED NOT_SENT_BY_PROVIDER, FAILED,    DISCARDED,   DISCARDED,   NOBODY
-          SENT,    false, RESOLVED NOT_SENT_BY_PROVIDER,  FAILED,    SENT,        DISCARDED,   NOBODY
-          ,        false, OPEN BOUNCED,                   ,          DEAD_LETTER, BOUNCED,     PERSON
-          ,        false, RESOLVED REJECTED,              ,          SENT,        PRUNED,      NOBODY
-          """)
-  void reconciliationAndTheHistoryShareOneStatus(
-      @Nullable String ledger,
-      boolean inbox,
-      @Nullable String deadLetter,
-      @Nullable String report,
-      StoredEmail.@Nullable Status status,
-      EmailState history,
-      NextActor nextActor) {
-    long needingPerson = deadLetters.countNeedingPerson();
-    given(ledger, inbox, deadLetter, report);
+  @MethodSource("rows")
+  void storedRowsHaveTheDocumentedStates(Row row) throws IOException {
+    given(row);
 
-    OrderRecords records = queries.of(email, List.of());
+    OrderActivity activity = queries.withUnlistedEvents(email, OrderActivity.NONE);
+    OrderRecords records = queries.of(email, activity.events());
 
-    assertThat(records.emails()).extracting(StoredEmail::status).containsExactly(status);
-    assertThat(statuses().facts(OrderActivity.NONE, records, Map.of()))
-        .extracting(each -> each.progress().state(), EmailFacts::nextActor)
-        .containsExactly(tuple(history, nextActor));
-    assertThat(deadLetters.countNeedingPerson() - needingPerson)
-        .isEqualTo(nextActor == NextActor.PERSON ? 1 : 0);
-    assertThat(
-            store
-                .jdbc
-                .sql("select status from expected_event_status(?)")
-                .param(email)
-                .query(StoredEmail.Status.class)
-                .list())
-        .containsExactly(status);
+    assertThat(statusInBalance()).as("status in the balance").isEqualTo(row.status());
+    assertThat(records.emails())
+        .as("status in the history")
+        .filteredOn(each -> each.eventId().equals(email))
+        .allSatisfy(
+            each -> assertThat(Objects.toString(each.status(), "")).isEqualTo(row.status()));
+    assertThat(statuses.facts(activity, records, Map.of()))
+        .as("history")
+        .filteredOn(each -> email.equals(each.id()))
+        .extracting(each -> each.progress().state(), EmailFacts::situation, EmailFacts::nextActor)
+        .containsExactly(tuple(row.state(), row.situation(), row.nextActor()));
+    assertThat(list.situationsOf(email, row.state(), null))
+        .as("list by state")
+        .containsExactly(row.situation());
+    assertThat(list.situationsOf(email, null, row.nextActor()))
+        .as("list by next actor")
+        .containsExactly(row.situation());
+    assertThat(deadLetters.countNeedingPerson())
+        .isEqualTo(row.nextActor() == NextActor.PERSON ? 1 : 0);
+    assertThat(outcome()).as("outcome").isEqualTo(row.outcome());
+  }
+
+  @Test
+  void tableHasEveryStateSituationAndNextActor() throws IOException {
+    assertThat(rows()).extracting(Row::state).contains(EmailState.values());
+    assertThat(rows()).extracting(Row::situation).contains(Situation.values());
+    assertThat(rows()).extracting(Row::nextActor).contains(NextActor.values());
+  }
+
+  @Test
+  void tableHasEveryStatus() throws IOException, ClassNotFoundException {
+    assertThat(rows())
+        .extracting(Row::status)
+        .containsAll(namesOf(StoredEmail.Status.class))
+        .containsAll(namesOf(Class.forName("id.kabar.notification.reconciliation.EventStatus")));
+  }
+
+  /** Outcomes have no enum, so this reads the shop's reference and the function's literals. */
+  @Test
+  void tableHasEveryOutcome() throws IOException {
+    String function = store.texts("select pg_get_functiondef('email_outcome'::regproc)").getFirst();
+
+    assertThat(rows())
+        .extracting(Row::outcome)
+        .containsAll(table("shop-outbox.md", "The row's outcome").map(List::getFirst).toList())
+        .containsAll(
+            Pattern.compile("'([a-z_]+)'")
+                .matcher(function)
+                .results()
+                .map(literal -> literal.group(1))
+                .toList());
   }
 
   @ParameterizedTest
@@ -108,45 +164,103 @@ class EmailStatusIT {
         .isEqualTo(cause.isReported());
   }
 
-  private void given(
-      @Nullable String ledger,
-      boolean inbox,
-      @Nullable String deadLetter,
-      @Nullable String report) {
+  static List<Row> rows() throws IOException {
+    return table("email-states.md", "The email").map(Row::of).toList();
+  }
+
+  private static Stream<List<String>> table(String page, String firstHeading) throws IOException {
+    return Files.readAllLines(Path.of("../docs/reference", page)).stream()
+        .dropWhile(line -> !line.startsWith("| " + firstHeading + " |"))
+        .takeWhile(line -> line.startsWith("|"))
+        .skip(2)
+        .map(
+            line ->
+                Stream.of(line.replace("`", "").split("\\|", -1))
+                    .skip(1)
+                    .map(String::strip)
+                    .toList());
+  }
+
+  private static List<String> namesOf(Class<?> vocabulary) {
+    return Stream.of(requireNonNull(vocabulary.getEnumConstants())).map(Object::toString).toList();
+  }
+
+  private void given(Row row) {
     store
         .jdbc
         .sql(
             """
             insert into processed_event
-                (event_id, order_id, type, state, attempts, owner, claim_expires_at, provider_message_id, sent_at, closed_at)
+                (event_id, order_id, type, state, attempts, owner, claim_expires_at, provider_message_id, sent_at, closed_at,
+                 unknown_since, confirmed_by)
             select :id, :id, 'type', state, 1,
                    case state when 'SENDING' then 'owner' end, case state when 'SENDING' then now() end,
                    case state when 'SENT' then 'message' end, case state when 'SENT' then now() end,
-                   case state when 'ERASED' then now() end
-            from cast(:ledger as text) state
-            where state is not null;
+                   case state when 'ERASED' then now() end,
+                   case when :ledger ~ 'unknown_since' then now() end, case when :ledger ~ 'confirmed_by' then 'operator' end
+            from split_part(:ledger, ' ', 1) state
+            where state <> '';
 
-            insert into inbox (event_id, order_id, since, due_at, payload, headers)
-            select :id, :id, now(), now(), '', '[]'
-            where :inbox;
+            insert into inbox (event_id, order_id, type, since, due_at, payload, headers)
+            select :id, :id, 'type', now(), now() + interval '1 minute', '', '[]'
+            where :inbox = 'yes';
 
             insert into dead_letter
-                (reference, event_id, order_id, state, cause, detail, attempts, first_failed_at, last_failed_at, headers)
-            select :id, :id, :id, split_part(given, ' ', 1), split_part(given, ' ', 2), '', 1, now(), now(), '[]'
-            from cast(:deadLetter as text) given
-            where given is not null;
+                (reference, event_id, order_id, state, cause, reason, detail, expired_at, settled_at,
+                 attempts, first_failed_at, last_failed_at, headers)
+            select :id, :id, :id, word[1], word[2], substring(word[3] from '^[A-Z_]+$'), split_part(:deadLetter, '"', 2),
+                   case word[3] when 'expired_at' then now() end, case when word[1] in ('RESOLVED', 'DISCARDED') then now() end,
+                   1, case :ledger when '' then now() - interval '10 years' else now() end, now(), '[]'
+            from string_to_array(:deadLetter, ' ') word
+            where :deadLetter <> '';
 
             insert into delivery_report (id, message_id, kind, at, event_id)
-            select :id, 'message', kind, now(), :id
-            from cast(:report as text) kind
-            where kind is not null
+            select :id, 'message', kind[1], now(), :id
+            from regexp_matches(:others, 'delivery_report ([A-Z]+)') kind;
+
+            insert into expected_event (event_id, order_id, occurred_at, type, status)
+            select :id, :id, now(), 'type', status[1]
+            from regexp_matches(:others, 'expected_event ([A-Z]+)') status;
+
+            with resent as (
+                insert into resend (event_id, order_id, original_id, operator, reason, recipient)
+                select gen_random_uuid(), :id, :id, 'operator', '', ''
+                where :others ~ 'resend'
+                returning event_id)
+            insert into inbox (event_id, order_id, type, since, due_at, payload, headers)
+            select event_id, :id, 'type', now(), now(), '', '[]'
+            from resent
             """)
         .param("id", email)
-        .param("ledger", ledger)
-        .param("inbox", inbox)
-        .param("deadLetter", deadLetter)
-        .param("report", report)
+        .param("ledger", row.ledger())
+        .param("inbox", row.inbox())
+        .param("deadLetter", row.deadLetter())
+        .param("others", row.others())
         .update();
+  }
+
+  private String statusInBalance() {
+    return text(
+        """
+        select coalesce((select status from expected_event_status(:id)),
+                        (select status from expected_event where event_id = :id), '')
+        """);
+  }
+
+  private String outcome() throws IOException {
+    store.statements.update(
+        new ClassPathResource("id/kabar/notification/reconciliation/note-attention.sql")
+            .getContentAsString(UTF_8),
+        store.component(DeadLetterRules.class).parameters());
+    return text(
+        """
+        select concat((select outcome from email_outcome(:id)),
+                      (select 'attention' from attention_outcome where event_id = :id))
+        """);
+  }
+
+  private String text(String sql) {
+    return store.jdbc.sql(sql).param("id", email).query(String.class).single();
   }
 
   private static EmailStatuses statuses() {

@@ -1,0 +1,38 @@
+package id.kabar.notification.support.list;
+
+import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.status.EmailState;
+import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.Situations;
+import id.kabar.notification.store.GivenStore;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The list of emails on a store, without a running service. */
+public final class GivenList {
+
+  private final Candidates candidates;
+  private final EmailSelection selection;
+
+  public GivenList(GivenStore store, Situations situations) {
+    candidates = store.create(Candidates.class);
+    selection = new EmailSelection(candidates, situations);
+  }
+
+  /** Returns one situation for each time that the filter's first page lists the email. */
+  public List<Situation> situationsOf(
+      UUID email, @Nullable EmailState state, @Nullable NextActor actor) {
+    EmailFilter filter =
+        EmailFilter.read(
+            Objects.toString(state, ""), "", "", "", Objects.toString(actor, ""), false);
+    return selection
+        .select(filter, candidates.storedTypes(), Position.before(filter.until()), 50)
+        .emails()
+        .stream()
+        .filter(each -> each.email().eventId().equals(email))
+        .map(EmailSelection.Selected::situation)
+        .toList();
+  }
+}
