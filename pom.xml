@@ -106,7 +106,6 @@
 		<archunit.version>1.5.1</archunit.version>
 		<json-schema-validator.version>3.0.9</json-schema-validator.version>
 		<debezium.version>3.6.1.Final</debezium.version>
-		<namastack-outbox.version>1.6.0</namastack-outbox.version>
 		<kubernetes-model.version>8.0.0</kubernetes-model.version>
 
 		<error-prone.version>2.52.0</error-prone.version>
@@ -347,11 +346,6 @@
 				<groupId>io.debezium</groupId>
 				<artifactId>debezium-connector-postgres</artifactId>
 				<version>${debezium.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>io.namastack</groupId>
-				<artifactId>namastack-outbox-starter-jdbc</artifactId>
-				<version>${namastack-outbox.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.networknt</groupId>
@@ -614,7 +608,6 @@
 				<module>tests/model</module>
 				<module>tests/container-tests</module>
 				<module>tools/outgrow</module>
-				<module>tools/benchmarks/namastack</module>
 				<module>tools/benchmarks/simple</module>
 				<module>tools/benchmarks</module>
 			</modules>

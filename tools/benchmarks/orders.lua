@@ -1,7 +1,7 @@
 -- Pays orders with wrk (one thread). Arguments: calls per order (1 or 2), the mean pause of a connection in ms,
--- the maximum number of orders, and a prefix for order numbers. Prints "result PAID FAILED CPU_SECONDS".
+-- and a prefix for order numbers. Prints "result PAID FAILED CPU_SECONDS".
 local json = { ["Content-Type"] = "application/json" }
-local calls, maximum, prefix, worker
+local calls, prefix, worker
 local started, unpaid = 0, {}
 
 function setup(thread)
@@ -9,7 +9,7 @@ function setup(thread)
 end
 
 function init(args)
-  calls, maximum, prefix = tonumber(args[1]), tonumber(args[3]), args[4]
+  calls, prefix = tonumber(args[1]), args[3]
   paid = 0
   local pause = tonumber(args[2])
   if pause > 0 then
@@ -34,7 +34,6 @@ function response(status, _, body)
     table.insert(unpaid, body:match('"id":"(.-)"'))
   elseif status < 300 then
     paid = paid + 1
-    if paid >= maximum then wrk.thread:stop() end
   end
 end
 

@@ -19,10 +19,6 @@
 			<artifactId>local-stack</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>id.kabar</groupId>
-			<artifactId>aot-training</artifactId>
-		</dependency>
-		<dependency>
 			<groupId>info.picocli</groupId>
 			<artifactId>picocli</artifactId>
 		</dependency>
@@ -39,11 +35,6 @@
 			<groupId>org.checkerframework</groupId>
 			<artifactId>checker-qual</artifactId>
 			<scope>provided</scope>
-		</dependency>
-		<dependency>
-			<!-- The hash by which namastack-outbox spreads its records -->
-			<groupId>commons-codec</groupId>
-			<artifactId>commons-codec</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.junit.jupiter</groupId>

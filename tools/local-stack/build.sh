@@ -4,7 +4,7 @@
 cli=tools/$entry
 own_libraries='service-client embedded-servers operator-cli one-server local-stack'
 parts='email-stub order-service outbox-relay notification-service'
-baselines='tools/outgrow tools/benchmarks/namastack tools/benchmarks/simple' # what only `bench` starts, beside the parts
+baselines='tools/outgrow tools/benchmarks/simple' # what only `bench` starts, beside the parts
 
 # A part is stale if its jar is missing, or a source is newer than both its jar and our last build of it.
 stale() {
@@ -12,7 +12,7 @@ stale() {
   [ -f "$built" ] || return 0
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
-  modules="$1 libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers tools/aot-training"
+  modules="$1 libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers"
   case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/local-stack" ;; esac
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
   [ "$1" != "$cli" ] || sources="$sources notification-service/src/main/resources/email" # for `email export`

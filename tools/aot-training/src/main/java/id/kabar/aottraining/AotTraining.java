@@ -22,24 +22,24 @@ import java.util.stream.Stream;
  */
 public record AotTraining(Path folder, Path emailStub, List<String> jvmOptions) {
 
-  public static final List<String> SERVICES =
+  private static final List<String> SERVICES =
       List.of("order-service", "outbox-relay", "notification-service");
 
   private static final String FIX =
       "Give the builder 3 GB of memory, or set AOT_TRAINING to startup or none.";
 
   /** What the services do while they are recorded. */
-  public enum Mode {
+  private enum Mode {
     /** Start the application context and exit. Needs no servers. */
     STARTUP,
     /** Process orders with PostgreSQL, Kafka and email-stub. */
     REQUESTS;
 
-    public String label() {
+    private String label() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    public static Mode named(String label) {
+    private static Mode named(String label) {
       return Stream.of(values())
           .filter(mode -> mode.label().equals(label))
           .findFirst()
@@ -56,7 +56,7 @@ public record AotTraining(Path folder, Path emailStub, List<String> jvmOptions) 
         .run(Mode.named(args[0]));
   }
 
-  public void run(Mode mode) throws IOException, SQLException {
+  private void run(Mode mode) throws IOException, SQLException {
     switch (mode) {
       case STARTUP -> SERVICES.parallelStream().forEach(this::recordStartup);
       case REQUESTS -> recordRequests();
@@ -67,11 +67,11 @@ public record AotTraining(Path folder, Path emailStub, List<String> jvmOptions) 
     }
   }
 
-  public Path jar(String service) {
+  private Path jar(String service) {
     return folder.resolve(service, "app.jar");
   }
 
-  public Path cache(String service) {
+  private Path cache(String service) {
     return folder.resolve(service, "app.aot");
   }
 

@@ -1,16 +1,11 @@
 package id.kabar.benchmarks;
 
 import id.kabar.benchmarks.outbox.BurnDown;
-import id.kabar.benchmarks.outbox.HeldSnapshot;
-import id.kabar.benchmarks.outbox.Steady;
-import id.kabar.benchmarks.payments.AttachmentBacklog;
-import id.kabar.benchmarks.payments.ColdStart;
 import id.kabar.benchmarks.payments.EarlierVersion;
 import id.kabar.benchmarks.payments.EmailBacklog;
 import id.kabar.benchmarks.payments.EmailList;
 import id.kabar.benchmarks.payments.Pipeline;
 import id.kabar.benchmarks.payments.ShopOutbox;
-import id.kabar.benchmarks.payments.Size;
 import id.kabar.benchmarks.report.Report;
 import id.kabar.benchmarks.report.Sample;
 import id.kabar.localstack.Checkout;
@@ -45,13 +40,13 @@ import picocli.CommandLine.Spec;
 final class Benchmarks implements Callable<Integer> {
 
   /** The default workloads. */
-  private static final List<String> QUICK = List.of("burn-down", "steady-500");
+  private static final List<String> QUICK = List.of("burn-down");
 
   @Spec private CommandSpec spec;
 
   @Option(
       names = "--full",
-      description = "Run each workload in full, three times (default: a five-minute subset).")
+      description = "Run each workload in full, three times (default: a short burn-down).")
   private boolean full;
 
   @Option(
@@ -170,16 +165,10 @@ final class Benchmarks implements Callable<Integer> {
     int maxWarmUp = maxWarmUpSeconds != null ? maxWarmUpSeconds : full ? 600 : 20;
     return List.of(
         new BurnDown(),
-        new Steady(500),
-        new Steady(2_000),
-        new HeldSnapshot(),
         new Pipeline(earlierVersion(), Duration.ofSeconds(maxWarmUp)),
         new EmailBacklog(),
         new EmailList(),
-        new AttachmentBacklog(),
-        new ShopOutbox(),
-        new ColdStart(),
-        new Size());
+        new ShopOutbox());
   }
 
   private @Nullable EarlierVersion earlierVersion() {
@@ -231,12 +220,8 @@ final class Benchmarks implements Callable<Integer> {
   /** The loads to be measured, each with its variants. */
   private Map<Workload, List<String>> chosen(List<Workload> all) {
     List<String> named = Stream.concat(workloads.stream(), namedWorkloads.stream()).toList();
-    List<String> unknown = new ArrayList<>(named);
-    unknown.removeAll(all.stream().map(Workload::name).toList());
-    if (!unknown.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "Unknown workload '%s'. See --list.".formatted(unknown.getFirst()));
-    }
+    requireKnown("workload", named, all.stream().map(Workload::name).toList());
+    requireKnown("variant", variants, all.stream().flatMap(w -> w.variants().stream()).toList());
     List<String> wanted =
         full || !named.isEmpty() || !variants.isEmpty() ? named : QUICK; // empty for all
     Map<Workload, List<String>> chosen = new LinkedHashMap<>();
@@ -250,6 +235,15 @@ final class Benchmarks implements Callable<Integer> {
       }
     }
     return chosen;
+  }
+
+  private void requireKnown(String kind, List<String> names, List<String> known) {
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw new ParameterException(
+            spec.commandLine(), "Unknown %s '%s'. See --list.".formatted(kind, name));
+      }
+    }
   }
 
   private static void announce(Map<Workload, List<String>> chosen, Workload.Plan plan, int runs) {

@@ -70,11 +70,11 @@ public final class Database {
     return name;
   }
 
-  public Connection superuser() throws SQLException {
+  private Connection superuser() throws SQLException {
     return server.connect(name);
   }
 
-  /** A connection of the tables' owner, as the writers have. */
+  /** A connection of the tables' owner. */
   public Connection connect() throws SQLException {
     return DriverManager.getConnection(jdbcUrl(), OWNER, OWNER);
   }

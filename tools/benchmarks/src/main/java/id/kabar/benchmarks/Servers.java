@@ -70,10 +70,6 @@ public final class Servers implements AutoCloseable {
     return folder;
   }
 
-  public KafkaServer kafka() {
-    return kafka;
-  }
-
   public String bootstrapServers() {
     return kafka.bootstrapServers();
   }

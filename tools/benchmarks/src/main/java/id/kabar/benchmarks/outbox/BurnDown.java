@@ -21,8 +21,7 @@ public final class BurnDown implements Workload {
   public String description() {
     return """
     200,000 events of 300 B over 10,000 keys wait (100,000 in a quick run); each relay publishes them as fast as it goes, \
-    from its thaw to the broker's last append, five times (three). Slow ones get fewer events. namastack-outbox and the \
-    naive relay have their own tables. Debezium's table is never cleaned.\
+    from its thaw to the broker's last append, five times (three). Debezium's table is never cleaned.\
     """;
   }
 
@@ -40,10 +39,10 @@ public final class BurnDown implements Workload {
   public Sample run(String label, Bench bench) throws Exception {
     RelayVariant variant = RelayVariant.named(label);
     try (RelayRun run = new RelayRun(variant, bench)) {
-      run.warmUp(1);
+      run.warmUp();
       List<Backlog> backlogs = new ArrayList<>();
       for (int i = 0; i < bench.full(5, 3); i++) {
-        backlogs.add(run.publish(variant.backlog(EVENTS / bench.full(1, 2))));
+        backlogs.add(run.publish(EVENTS / bench.full(1, 2)));
       }
       Delivery delivery = run.delivery();
       return delivery.judge(Backlog.medians(backlogs, delivery));

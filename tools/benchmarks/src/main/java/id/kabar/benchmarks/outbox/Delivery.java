@@ -72,11 +72,6 @@ final class Delivery {
     lastOfKey[key] = Math.max(lastOfKey[key], event);
   }
 
-  /** When the broker first appended the event, in ms since 1970; 0 for never. */
-  long appended(int event) {
-    return appended[event];
-  }
-
   /** When the last of so many events from {@code first} on was appended. */
   long lastAppended(int first, int count) {
     return Arrays.stream(appended, first, first + count).max().orElse(0);

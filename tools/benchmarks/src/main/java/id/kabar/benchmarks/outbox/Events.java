@@ -1,6 +1,9 @@
 package id.kabar.benchmarks.outbox;
 
-import java.util.Locale;
+import id.kabar.benchmarks.Database;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.Random;
 
 /**
@@ -19,7 +22,7 @@ final class Events {
   private static final String NOISE = noise();
 
   /** Rows of id, key, payload and number for the events from {@code $1} to {@code $2}. */
-  static final String ROWS =
+  private static final String ROWS =
       """
       select ('00000000-0000-7000-8000-' || lpad(to_hex(n), 12, '0')) as id,
         lpad(to_hex(n %% %1$d), 8, '0') || '-0000-4000-8000-000000000000' as key,
@@ -31,19 +34,23 @@ final class Events {
       """
           .formatted(KEYS, NOISE, PADDING);
 
+  private static final String INSERT =
+      """
+      insert into outbox_event (id, aggregate_type, aggregate_id, event_type, payload)
+      select id::uuid, 'Order', key, 'OrderPaid', payload::json from (%s) e order by n
+      """
+          .formatted(ROWS);
+
   private Events() {}
 
-  static String id(int event) {
-    return String.format(Locale.ROOT, "00000000-0000-7000-8000-%012x", event);
-  }
-
-  static String key(int event) {
-    return String.format(Locale.ROOT, "%08x-0000-4000-8000-000000000000", event % KEYS);
-  }
-
-  static String payload(int event) {
-    int start = Math.floorMod(event * 31L, PADDING);
-    return START + id(event) + "\",\"pad\":\"" + NOISE.substring(start, start + PADDING) + "\"}";
+  /** Writes the events from first to last in one transaction. */
+  static void insert(Database database, int first, int last) throws SQLException {
+    try (Connection owner = database.connect();
+        PreparedStatement statement = owner.prepareStatement(INSERT)) {
+      statement.setInt(1, first);
+      statement.setInt(2, last);
+      statement.executeUpdate();
+    }
   }
 
   /** Which event a record holds, by the beginning of its value; -1 for none of ours. */

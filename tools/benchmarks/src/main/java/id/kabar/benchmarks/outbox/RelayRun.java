@@ -47,21 +47,11 @@ final class RelayRun implements AutoCloseable {
     relay.start();
   }
 
-  RelayVariant variant() {
-    return variant;
-  }
-
-  Database database() {
-    return database;
-  }
-
   /**
    * Has the relay move events until it is as fast as it gets, or a third of them in a quick run.
-   *
-   * @param share of these events, for those who go on warming up in another way
    */
-  void warmUp(double share) throws SQLException, InterruptedException {
-    for (int left = (int) (share * variant.warmUp() / bench.full(1, 3)); left > 0; left -= CHUNK) {
+  void warmUp() throws SQLException, InterruptedException {
+    for (int left = variant.warmUp() / bench.full(1, 3); left > 0; left -= CHUNK) {
       fill(Math.min(left, CHUNK));
       wakeUp();
       awaitAll();
@@ -69,15 +59,10 @@ final class RelayRun implements AutoCloseable {
     tidy();
   }
 
-  /** Reserves numbers for events that the caller will write; returns the first. */
-  int reserve(int events) {
-    written += events;
-    return written - events;
-  }
-
   private int fill(int events) throws SQLException {
-    int first = reserve(events);
-    variant.table().fill(database, first, first + events - 1);
+    int first = written;
+    written += events;
+    Events.insert(database, first, written - 1);
     return first;
   }
 
@@ -92,7 +77,7 @@ final class RelayRun implements AutoCloseable {
    * What was written until now is not cleaned or written down beside what is measured: not the
    * archive either, of which an autovacuum finds every page new.
    */
-  void tidy() throws SQLException {
+  private void tidy() throws SQLException {
     database.execute("vacuum analyze");
     database.execute("checkpoint");
   }
@@ -126,17 +111,18 @@ final class RelayRun implements AutoCloseable {
   }
 
   /** What the relay and PostgreSQL have used until now. */
-  Usage usage() throws SQLException {
+  private Usage usage() throws SQLException {
     return new Usage(
         CpuTime.of(List.of(relay)), CpuTime.of(List.of(database.server())), database.walBytes());
   }
 
   /** Returns once all that was written is in the topic, and marked published. */
-  void awaitAll() throws SQLException, InterruptedException {
+  private void awaitAll() throws SQLException, InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     // Debezium leaves its rows where they are. Delivery reports missing events.
     while ((records() < written
-            || (variant != RelayVariant.DEBEZIUM && variant.table().waiting(database) > 0))
+            || (variant != RelayVariant.DEBEZIUM
+                && database.number("select count(*) from outbox_event") > 0))
         && System.nanoTime() < deadline) {
       TimeUnit.MILLISECONDS.sleep(50);
     }

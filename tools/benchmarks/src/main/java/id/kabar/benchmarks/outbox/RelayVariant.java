@@ -21,30 +21,19 @@ import java.util.stream.Stream;
  */
 enum RelayVariant {
   /** The product as it ships: its defaults, but for where everything is. */
-  KABAR(Table.OUTBOX_EVENT, 1_500_000, 1),
+  KABAR(1_500_000),
   /** Its engine, with the event router, on the product's own table; see docs/outgrow. */
-  DEBEZIUM(Table.OUTBOX_EVENT, 750_000, 1),
-  /**
-   * On its own table, with a handler that sends each record and waits, as its Kafka module does.
-   */
-  NAMASTACK(Table.OUTBOX_RECORD, 75_000, 8),
-  /** The articles' relay, in an application that receives no requests. */
-  NAIVE(Table.OUTBOX_MESSAGE, 200, 333);
+  DEBEZIUM(750_000);
 
   private static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-Xshare:auto", "-Xmx512m");
 
-  private final Table table;
   private final int warmUp;
-  private final int fewer;
 
   /**
    * @param warmUp how many events it has to move, some 15 s long, before it is as fast as it gets
-   * @param fewer its backlogs are so many times smaller, or would take too long
    */
-  RelayVariant(Table table, int warmUp, int fewer) {
-    this.table = table;
+  RelayVariant(int warmUp) {
     this.warmUp = warmUp;
-    this.fewer = fewer;
   }
 
   /** As on the command line. */
@@ -56,17 +45,8 @@ enum RelayVariant {
     return valueOf(label.toUpperCase(Locale.ROOT));
   }
 
-  Table table() {
-    return table;
-  }
-
   int warmUp() {
     return warmUp;
-  }
-
-  /** How many of so many events it gets at once. */
-  int backlog(int events) {
-    return events / fewer;
   }
 
   /** Prepared, with no relay running yet. */
@@ -120,36 +100,6 @@ enum RelayVariant {
               bench.classPath("tools/outgrow", "outgrow.jar"),
               "id.kabar.outgrow.DebeziumRelay",
               checkout.resolve("tools/benchmarks/debezium.properties").toString());
-      case NAMASTACK ->
-          process(
-              bench,
-              topic,
-              "Namastack relays",
-              variables(
-                  "SPRING_DATASOURCE_URL=" + database.jdbcUrl(),
-                  "SPRING_DATASOURCE_USERNAME=" + Database.OWNER,
-                  "SPRING_DATASOURCE_PASSWORD=" + Database.OWNER,
-                  "KAFKA=" + kafka,
-                  "TOPIC=" + topic),
-              "-cp",
-              bench.classPath("tools/benchmarks/namastack", "benchmark-namastack.jar"),
-              "id.kabar.benchmarks.namastack.NamastackRelay");
-      case NAIVE ->
-          process(
-              bench,
-              topic,
-              "Started SimpleShop",
-              variables(
-                  "SERVER_PORT=0",
-                  "SERVER_ADDRESS=127.0.0.1",
-                  "SPRING_DATASOURCE_URL=" + database.jdbcUrl(),
-                  "SPRING_KAFKA_BOOTSTRAP_SERVERS=" + kafka,
-                  "SPRING_KAFKA_LISTENER_AUTOSTARTUP=false", // these events are no orders to mail
-                  "PROVIDER=http://localhost",
-                  "TOPIC=" + topic),
-              "-cp",
-              bench.classPath("tools/benchmarks/simple", "benchmark-simple.jar"),
-              "id.kabar.benchmarks.simple.SimpleShop");
     };
   }
 

@@ -137,7 +137,7 @@ public final class EmailBacklog implements Workload {
   private Running started(Bench bench) throws Exception {
     Running started = running;
     if (started == null) {
-      ShopLauncher launcher = ShopLauncher.ofJars(bench, Variant.KABAR, bench.checkout(), name());
+      ShopLauncher launcher = ShopLauncher.ofJars(bench, Variant.KABAR, name());
       started = new Running(launcher, launcher.startForBacklog());
       running = started;
       SlowCommits.enable(started.shop().postgres(), COMMIT_MILLIS);

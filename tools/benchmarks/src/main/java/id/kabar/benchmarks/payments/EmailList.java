@@ -62,7 +62,7 @@ public final class EmailList implements Workload {
   }
 
   private ServiceClient start(Bench bench) throws Exception {
-    ShopLauncher launcher = ShopLauncher.ofJars(bench, Variant.KABAR, bench.checkout(), name());
+    ShopLauncher launcher = ShopLauncher.ofJars(bench, Variant.KABAR, name());
     Shop started = launcher.startForBacklog();
     shop = started;
     int port = Ports.free();

@@ -54,7 +54,6 @@ record Load(int calls, int connections, double pauseMillis) {
                 "--",
                 Integer.toString(calls),
                 Double.toString(pauseMillis),
-                Integer.toString(shop.variant().maxOrders()),
                 Long.toString(System.currentTimeMillis())),
             length.plusMinutes(1));
     Matcher result = RESULT.matcher(wrk.output());

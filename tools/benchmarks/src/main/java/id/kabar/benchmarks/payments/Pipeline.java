@@ -126,7 +126,7 @@ public final class Pipeline implements Workload {
   private ShopLauncher launcher(Variant variant, Bench bench) throws IOException {
     String name = "pipeline-" + variant.label();
     if (variant != Variant.BEFORE) {
-      return ShopLauncher.ofJars(bench, variant, bench.checkout(), name);
+      return ShopLauncher.ofJars(bench, variant, name);
     }
     Path copy = bench.servers().folder().resolve(name, "data");
     Map<String, Path> jars = requireNonNull(earlier).copyTo(copy);

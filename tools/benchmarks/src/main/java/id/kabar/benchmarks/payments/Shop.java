@@ -124,7 +124,7 @@ record Shop(
         "exactly one email per payment",
         () -> {
           paid.putAll(times("orders", "select id, paid_at from orders where paid_at >= ?", start));
-          sent.putAll(times(variant == Variant.SIMPLE ? "orders" : "notifications", SENT, start));
+          sent.putAll(times("notifications", SENT, start));
           return sent.keySet().containsAll(paid.keySet()) && emails() == sent.size();
         });
     if (paid.isEmpty()) {

@@ -46,14 +46,8 @@ final class ShopLauncher {
 
   /**
    * @param name of the folder for its logs
-   * @param services returns the Java arguments that start an instance of the named service
-   */
-  ShopLauncher(Bench bench, Variant variant, String name, Function<String, List<String>> services) {
-    this(bench, variant, name, bench.checkout(), services);
-  }
-
-  /**
    * @param version the checkout or release whose JVM options the services get
+   * @param services returns the Java arguments that start an instance of the named service
    */
   ShopLauncher(
       Bench bench,
@@ -83,12 +77,13 @@ final class ShopLauncher {
   }
 
   /** Starts the services from the jars of this checkout. */
-  static ShopLauncher ofJars(Bench bench, Variant variant, Path checkout, String name) {
+  static ShopLauncher ofJars(Bench bench, Variant variant, String name) {
     return new ShopLauncher(
         bench,
         variant,
         name,
-        service -> List.of("-jar", Checkout.copyOf(jar(checkout, service)).toString()));
+        bench.checkout(),
+        service -> List.of("-jar", Checkout.copyOf(jar(bench.checkout(), service)).toString()));
   }
 
   static Path jar(Path checkout, String service) {
@@ -100,9 +95,8 @@ final class ShopLauncher {
         Map.of(),
         () -> {
           switch (variant) {
-            case KABAR, BEFORE -> launchKabar(Map.of(), Map.of());
+            case KABAR, BEFORE -> launchKabar(Map.of());
             case DEBEZIUM -> launchDebezium();
-            case SIMPLE -> launchSimple();
           }
         });
   }
@@ -110,15 +104,7 @@ final class ShopLauncher {
   /** Kabar, with order-service reading a {@link ShopOutboxTable}. */
   Shop startWithShopOutbox() throws Exception {
     return start(
-        Map.of(),
-        () -> launchKabar(new ShopOutboxTable(postgres).create(bench.checkout()), Map.of()));
-  }
-
-  /** Kabar, sending to the stub through {@code http} or {@code smtp}. */
-  Shop startWithProvider(String name) throws Exception {
-    return start(
-        Map.of("EMAIL_STUB_SMTP_PORT", smtpPort),
-        () -> launchKabar(Map.of(), merged(mailServer(), Map.of("EMAIL_PROVIDER", name))));
+        Map.of(), () -> launchKabar(new ShopOutboxTable(postgres).create(bench.checkout())));
   }
 
   /** Without relays and a consumer, and with a provider that ignores idempotency keys. */
@@ -190,8 +176,7 @@ final class ShopLauncher {
     execute("postgres", "create extension pg_stat_statements");
   }
 
-  private void launchKabar(
-      Map<String, Object> orderServiceSettings, Map<String, Object> consumerSettings) {
+  private void launchKabar(Map<String, Object> orderServiceSettings) {
     startOrderService(orderServiceSettings);
     for (int replica = 0; replica < 2; replica++) {
       launchJava(
@@ -200,7 +185,7 @@ final class ShopLauncher {
           Map.of("SPRING_DATASOURCE_URL", postgres.jdbcUrl("orders")),
           programOf("outbox-relay"));
     }
-    launchNotificationService(consumerSettings);
+    launchNotificationService(Map.of());
   }
 
   private void launchNotificationService(Map<String, Object> settings) {
@@ -261,26 +246,16 @@ final class ShopLauncher {
         bench.classPath("tools/outgrow", "outgrow.jar"),
         "id.kabar.outgrow.DebeziumRelay",
         bench.checkout().resolve("tools/benchmarks/debezium.properties").toString());
-    launchBaseline("consumer", "consumer.PlainConsumer", "notifications", 0);
-  }
-
-  private void launchSimple() throws ExecutionException, InterruptedException {
-    createTopic();
-    launchBaseline("order-service", "simple.SimpleShop", "orders", orders.getPort());
-  }
-
-  private void launchBaseline(String role, String mainClass, String database, int port) {
     launchJava(
-        role,
-        "Started " + mainClass.substring(mainClass.indexOf('.') + 1),
+        "consumer",
+        "Started PlainConsumer",
         Map.of(
-            "SERVER_PORT", port,
-            "SPRING_DATASOURCE_URL", postgres.jdbcUrl(database),
+            "SPRING_DATASOURCE_URL", postgres.jdbcUrl("notifications"),
             "TOPIC", TOPIC,
             "PROVIDER", provider),
         "-cp",
         bench.classPath("tools/benchmarks/simple", "benchmark-simple.jar"),
-        "id.kabar.benchmarks." + mainClass);
+        "id.kabar.benchmarks.consumer.PlainConsumer");
   }
 
   private void startOrderService(Map<String, Object> settings) {

@@ -71,8 +71,7 @@ public final class ShopOutbox implements Workload {
   private Shop warm(Bench bench) throws Exception {
     Shop shop = running;
     if (shop == null) {
-      shop =
-          ShopLauncher.ofJars(bench, Variant.KABAR, bench.checkout(), name()).startWithShopOutbox();
+      shop = ShopLauncher.ofJars(bench, Variant.KABAR, name()).startWithShopOutbox();
       running = shop;
       try {
         warmUp(bench, shop);

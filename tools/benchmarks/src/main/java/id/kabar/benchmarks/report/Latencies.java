@@ -23,12 +23,4 @@ public final class Latencies {
     }
     return sorted[(int) Math.min(sorted.length - 1, Math.floor(quantile * sorted.length))];
   }
-
-  public Sample into(Sample sample) {
-    return sample
-        .put("p50 ms", at(0.5))
-        .put("p95 ms", at(0.95))
-        .put("p99 ms", at(0.99))
-        .put("max ms", at(1));
-  }
 }

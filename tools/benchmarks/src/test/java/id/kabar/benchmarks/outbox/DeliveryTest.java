@@ -48,19 +48,18 @@ class DeliveryTest {
   }
 
   @Test
-  void recordNobodyHasWrittenIsAStranger() {
+  void rejectsUnexpectedRecords() {
     assertThat(judge(IntStream.concat(IntStream.of(inOrder), IntStream.of(-1, 2 * KEYS))))
         .containsExactly("2 unexpected records");
   }
 
   @Test
-  void eventIsKnownByTheBeginningOfItsValue() {
+  void readsTheEventNumberFromThePayload() {
     assertThat(IntStream.of(0, 15, 16, 1_000_000))
         .allSatisfy(
             event -> {
-              byte[] value = Events.payload(event).getBytes(UTF_8);
-              assertThat(Events.in(value)).isEqualTo(event);
-              assertThat(value).hasSize(300);
+              String value = "{\"eventId\":\"00000000-0000-7000-8000-%012x\"}".formatted(event);
+              assertThat(Events.in(value.getBytes(UTF_8))).isEqualTo(event);
             });
     assertThat(Events.in("{}".getBytes(UTF_8))).isEqualTo(-1);
   }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "bench",
     description = {
       "Benchmark Kabar and its baselines and write a report.",
-      "Runs a five-minute subset by default; `bench -- --full` takes hours. `bench -- --help` lists the options."
+      "Runs one short workload by default; `bench -- --full` takes over an hour. `bench -- --help` lists the options."
     })
 final class Bench implements Callable<Integer> {
 

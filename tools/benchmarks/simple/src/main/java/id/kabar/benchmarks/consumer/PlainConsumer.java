@@ -3,17 +3,14 @@ package id.kabar.benchmarks.consumer;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 
 /** Runs {@link BatchMailer} with one listener thread per partition. */
-@SpringBootApplication(proxyBeanMethods = false, exclude = HibernateJpaAutoConfiguration.class)
+@SpringBootApplication(proxyBeanMethods = false)
 public class PlainConsumer {
 
   private static final Map<String, Object> SETTINGS =
       Map.of(
           "spring.main.banner-mode", "off",
-          "spring.main.web-application-type", "none",
-          "spring.data.jpa.repositories.enabled", "false",
           "spring.datasource.username", "notification_service",
           "spring.datasource.password", "notification_service",
           "spring.kafka.listener.concurrency", "3",

@@ -1,6 +1,0 @@
-package id.kabar.benchmarks.simple;
-
-import java.util.UUID;
-import org.springframework.data.jpa.repository.JpaRepository;
-
-interface ProcessedEvents extends JpaRepository<ProcessedEvent, UUID> {}
