@@ -169,7 +169,7 @@ class FlowMonitorTest {
   }
 
   @Test
-  void anOldAnswerIsNotGreen() {
+  void staleCheckCountsAsUnknown() {
     monitor.refresh();
     assertThat(gauge("flowing")).isOne();
 

@@ -241,7 +241,7 @@ class BrandsTest {
   }
 
   @Test
-  void noOtherTemplateStandsInForItsInvalidOne() throws IOException {
+  void invalidTemplateOfABrandHasNoFallback() throws IOException {
     write(SETTINGS, FROM);
     write("brands/tee/en/receipt/subject.txt", "{{#broken");
     write("brands/tee/labels.properties", "");

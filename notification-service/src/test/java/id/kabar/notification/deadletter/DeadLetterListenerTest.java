@@ -27,7 +27,7 @@ class DeadLetterListenerTest {
   private final Headers headers = new RecordHeaders();
 
   @Test
-  void aDeadLetterTellsItsStory() {
+  void readsTheFailureFromTheHeaders() {
     Instant first = Instant.parse("2026-11-30T09:00:00.123456Z");
     Instant last = Instant.parse("2026-11-30T09:01:00.654321Z");
     put(DeadLetterHeaders.CAUSE, "REJECTED");
@@ -63,7 +63,7 @@ class DeadLetterListenerTest {
   }
 
   @Test
-  void whatCouldNotBeReadIsKnownByItsRecordAndFoundAgainWhenItIsReplayed() {
+  void unreadableRecordKeepsItsReferenceThroughAReplay() {
     DeadLetterHeaders.putOrigin(headers, ORIGIN, "group");
     NewDeadLetter deadLetter = deadLetter(ORDER.toString(), "poison");
     assertThat(deadLetter.reference())
@@ -75,7 +75,7 @@ class DeadLetterListenerTest {
   }
 
   @Test
-  void aRecordNobodyOfUsWroteIsALetterToo() {
+  void recordWithoutKabarsHeadersBecomesADeadLetter() {
     NewDeadLetter deadLetter = deadLetter(null, null);
     assertThat(deadLetter.cause()).isEqualTo(Cause.UNEXPECTED);
     assertThat(deadLetter.origin()).isNull();
@@ -85,7 +85,7 @@ class DeadLetterListenerTest {
   }
 
   @Test
-  void nonsenseInHeadersDoesNotReachTheDatabase() {
+  void invalidHeaderValuesAreNotStored() {
     put(DeadLetterHeaders.CAUSE, "NEW_KIND_OF_CAUSE");
     put(DeadLetterHeaders.DETAIL, "a\u0000b\n" + "x".repeat(10_000));
     put(DeadLetterHeaders.EVENT_ID, "1-2");
