@@ -3,6 +3,7 @@ package id.kabar.notification.provider.smtp;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.Mailbox;
+import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMultipart;
@@ -74,10 +75,9 @@ final class MimeEmail extends SmtpEmail {
     setHeader(header, MimeUtility.fold(header.length() + 2, mailbox.encoded()));
   }
 
-  private void setTextHeaders(Map<String, String> values)
-      throws MessagingException, UnsupportedEncodingException {
+  private void setTextHeaders(Map<String, String> values) throws MessagingException {
     for (var header : values.entrySet()) {
-      setHeader(header.getKey(), MimeUtility.encodeText(oneLine(header.getValue()), "UTF-8", null));
+      setHeader(header.getKey(), RawMessage.encoded(header.getValue()));
     }
   }
 
