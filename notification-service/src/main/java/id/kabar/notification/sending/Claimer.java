@@ -39,7 +39,7 @@ class Claimer implements Turns.Queues {
 
   private final Claims claims;
   private final Dispatcher dispatcher;
-  private final Lanes lanes;
+  private final LargeEmailLimits limits;
   private final EmailComposer composer;
   private final SendingState sending;
   private final Routes routes;
@@ -56,7 +56,7 @@ class Claimer implements Turns.Queues {
   Claimer(
       Claims claims,
       Dispatcher dispatcher,
-      Lanes lanes,
+      LargeEmailLimits limits,
       EmailComposer composer,
       SendingState sending,
       Routes routes,
@@ -65,7 +65,7 @@ class Claimer implements Turns.Queues {
       EmailProviders providers) {
     this.claims = claims;
     this.dispatcher = dispatcher;
-    this.lanes = lanes;
+    this.limits = limits;
     this.composer = composer;
     this.sending = sending;
     this.routes = routes;
@@ -110,7 +110,7 @@ class Claimer implements Turns.Queues {
 
   @Override
   public boolean hasRoomForLargeEmail() {
-    return lanes.room(Lane.LARGE, routes.activeFallback().orElseGet(routes::primary).limit()) > 0;
+    return limits.room(Lane.LARGE, routes.activeFallback().orElseGet(routes::primary).limit()) > 0;
   }
 
   @Override
@@ -131,7 +131,7 @@ class Claimer implements Turns.Queues {
 
   private List<ClaimedEmail> withCapacity(
       Lane lane, int limit, Route route, IntFunction<List<ClaimedEmail>> claim) {
-    int capacity = Math.min(dispatcher.freeCapacity(route), lanes.room(lane, route.limit()));
+    int capacity = Math.min(dispatcher.freeCapacity(route), limits.room(lane, route.limit()));
     if (capacity == 0) {
       backlog.add(lane); // the next result frees capacity
       return List.of();
@@ -150,7 +150,7 @@ class Claimer implements Turns.Queues {
       Lane lane, Function<ClaimRequest, List<ClaimedEmail>> claim) {
     // Without a limit by permits, so that the fallback's emails do not keep a probe from starting.
     List<ClaimedEmail> probe =
-        lanes.room(lane, Integer.MAX_VALUE) == 0 ? List.of() : claimForPrimary(lane, 1, claim);
+        limits.room(lane, Integer.MAX_VALUE) == 0 ? List.of() : claimForPrimary(lane, 1, claim);
     if (!probe.isEmpty()) {
       sending.refresh(); // the probe's lease has suspended sending again
     }
@@ -202,8 +202,8 @@ class Claimer implements Turns.Queues {
     return new ClaimRequest(
         lane,
         limit,
-        Lanes.claimLifetime(lane, claimLifetime),
-        routes.markedAtClaim(),
+        LargeEmailLimits.claimLifetime(lane, claimLifetime),
+        routes.providerMarkedAtClaim(),
         composer.fixedAttachmentBytes());
   }
 }

@@ -27,7 +27,7 @@ class Dispatcher {
   private final ProviderCalls calls;
   private final Routes routes;
   private final ResultWriter writer;
-  private final Lanes lanes;
+  private final LargeEmailLimits limits;
 
   /** Emails that are claimed and have no result yet. */
   private final AtomicInteger held = new AtomicInteger();
@@ -40,13 +40,13 @@ class Dispatcher {
       ProviderCalls calls,
       Routes routes,
       ResultWriter writer,
-      Lanes lanes) {
+      LargeEmailLimits limits) {
     this.sender = sender;
     this.drafts = drafts;
     this.calls = calls;
     this.routes = routes;
     this.writer = writer;
-    this.lanes = lanes;
+    this.limits = limits;
   }
 
   /** How many more emails this instance may claim for a route. */
@@ -57,7 +57,7 @@ class Dispatcher {
 
   /** Results that the next handover commits must not delay the claim of its email. */
   private int resultsInCapacity() {
-    return routes.markedAtClaim() == null ? 0 : writer.pending();
+    return routes.providerMarkedAtClaim() == null ? 0 : writer.pending();
   }
 
   void dispatch(List<ClaimedEmail> emails) {
@@ -69,7 +69,7 @@ class Dispatcher {
     held.addAndGet(emails.size());
     for (int i = 0; i < emails.size(); i++) {
       ClaimedEmail email = emails.get(i);
-      lanes.onClaimed(email);
+      limits.onClaimed(email);
       Duration wait = delay.plus(interval.multipliedBy(i));
       Thread.ofVirtual().name("email").start(() -> send(email, wait));
     }
@@ -85,7 +85,7 @@ class Dispatcher {
       // As after a crash, the ledger knows whether the email may have been sent.
       log.error("Abandoned event {} until its claim expires", email.eventId(), e);
     } finally {
-      lanes.onFinished(email);
+      limits.onFinished(email);
       held.decrementAndGet();
       wakeUp();
     }

@@ -76,7 +76,7 @@ class EmailPreparer {
     if (!calls.isOpen(route, email)) { // the download would be wasted
       return new Ended(Outcomes.notCalled(email));
     }
-    return switch (downloads.download(requested, Lanes.downloadTimeout(email.lane()))) {
+    return switch (downloads.download(requested, LargeEmailLimits.downloadTimeout(email.lane()))) {
       case Download.Complete(List<Attachment> files) ->
           readyIfSupported(email, event, withFiles(content, files), route);
       case Download.Incomplete cause -> new Ended(Outcomes.notDownloaded(email, cause));

@@ -133,7 +133,7 @@ class ProviderCalls {
           Duration.ofNanos(System.nanoTime() - claimed.claimedAt())
               .plus(timeLimit())
               .plus(WRITE_MARGIN);
-      return needed.compareTo(Lanes.claimLifetime(claimed.lane(), claimLifetime)) <= 0
+      return needed.compareTo(LargeEmailLimits.claimLifetime(claimed.lane(), claimLifetime)) <= 0
           && isOpen(route, claimed);
     }
 
@@ -192,7 +192,7 @@ class ProviderCalls {
     /** The adapter calls this just before the provider can accept the email. */
     @Override
     public void begin() {
-      if (!handedOver && routes.markedAtClaim() == null) {
+      if (!handedOver && routes.providerMarkedAtClaim() == null) {
         mayBeSent.mark(claimed, route.provider().identity());
       }
       handedOver = true;

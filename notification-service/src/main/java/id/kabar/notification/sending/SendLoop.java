@@ -1,6 +1,6 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.inbox.Expiry;
+import id.kabar.notification.inbox.OutageHold;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingMode;
@@ -28,10 +28,10 @@ public class SendLoop implements SmartLifecycle {
 
   private final Claimer claimer;
   private final Dispatcher dispatcher;
-  private final Lanes lanes;
+  private final LargeEmailLimits limits;
   private final SendingState sending;
   private final Routes routes;
-  private final Expiry expiry;
+  private final OutageHold outageHold;
   private final EmailProviders providers;
   private final SendLoopHealth health;
   private @Nullable Thread thread;
@@ -40,18 +40,18 @@ public class SendLoop implements SmartLifecycle {
   SendLoop(
       Claimer claimer,
       Dispatcher dispatcher,
-      Lanes lanes,
+      LargeEmailLimits limits,
       SendingState sending,
       Routes routes,
-      Expiry expiry,
+      OutageHold outageHold,
       EmailProviders providers,
       SendLoopHealth health) {
     this.claimer = claimer;
     this.dispatcher = dispatcher;
-    this.lanes = lanes;
+    this.limits = limits;
     this.sending = sending;
     this.routes = routes;
-    this.expiry = expiry;
+    this.outageHold = outageHold;
     this.providers = providers;
     this.health = health;
   }
@@ -97,13 +97,13 @@ public class SendLoop implements SmartLifecycle {
       polledAt = System.nanoTime();
       claimer.poll();
     }
-    return claimer.claimDue() || expire();
+    return claimer.claimDue() || giveUpAfterLongOutage();
   }
 
-  private boolean expire() {
+  private boolean giveUpAfterLongOutage() {
     return routes.isGivingUp()
         && sending.status().mode() == SendingMode.SUSPENDED
-        && expiry.deadLetterWaiting();
+        && outageHold.deadLetterWaiting();
   }
 
   @Override
@@ -128,7 +128,7 @@ public class SendLoop implements SmartLifecycle {
   /** A download and its call do not add up, because no call starts after the stop. */
   Duration stopTimeout() {
     return providers.all().stream()
-        .map(provider -> lanes.longestStep(provider).plusSeconds(1))
+        .map(provider -> limits.longestStep(provider).plusSeconds(1))
         .reduce(MIN_STOP_TIMEOUT, BinaryOperator.maxBy(Duration::compareTo));
   }
 

@@ -62,13 +62,13 @@ class OrderingIT {
       case "WAITING" -> store.claimOnly(receipt);
       case "IN_A_REPLAY_JOB" -> store.run("update inbox set job_id = 1");
       case "UNDER_ANOTHER_ORDER" -> store.run("update inbox set order_id = gen_random_uuid()");
-      case "AWAITING_REDRIVE" -> store.expiry.deadLetterWaiting();
+      case "AWAITING_REDRIVE" -> store.outageHold.deadLetterWaiting();
       case "UNKNOWN_REDRIVE" -> {
-        store.expiry.deadLetterWaiting();
+        store.outageHold.deadLetterWaiting();
         store.run("update processed_event set unknown_since = now()");
       }
       case "OUT_OF_REDRIVES" -> {
-        store.expiry.deadLetterWaiting();
+        store.outageHold.deadLetterWaiting();
         store.run("update dead_letter set redrives = 3");
       }
       case "REJECTED" -> store.deadLetter(store.claimOnly(receipt), Cause.REJECTED);
@@ -154,7 +154,7 @@ class OrderingIT {
   @Test
   void keepsTheSequenceThroughAnOutageThatDeadLettersBoth() {
     store.enqueue(receipt, refund);
-    assertThat(store.expiry.deadLetterWaiting()).isTrue();
+    assertThat(store.outageHold.deadLetterWaiting()).isTrue();
 
     redrive(refund);
     store.run("update inbox set since = now() - interval '1 hour'");

@@ -358,7 +358,7 @@ class QueuePlansIT {
                 Map.of("window", 200),
                 (_, _) -> 1));
     store.run("update provider set shut_until = null");
-    measure("expiry", store.expiry::deadLetterWaiting);
+    measure("expiry", store.outageHold::deadLetterWaiting);
     measure("backlog", store.inbox::backlog);
   }
 

@@ -48,7 +48,7 @@ class TakeOverIT {
     for (Transition transition :
         new Transition[] {
           new Transition("claim", () -> !store.claim().isEmpty(), takenOver),
-          new Transition("expiry", store.expiry::deadLetterWaiting, takenOver),
+          new Transition("expiry", store.outageHold::deadLetterWaiting, takenOver),
           new Transition(
               "discard",
               () ->

@@ -16,7 +16,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @Tag("sql")
 class AttachmentsIT extends RunningService {
 
-  @Autowired Lanes lanes;
+  @Autowired LargeEmailLimits limits;
 
   private final UUID event = UUID.randomUUID();
   private final UUID order = UUID.randomUUID();
@@ -38,7 +38,7 @@ class AttachmentsIT extends RunningService {
   @Test
   void largeEmailWaitsForMemoryWithoutAClaimWhileSmallOnesAreSent() {
     ClaimedEmail inFlight = GivenEmails.withFile(Lane.LARGE, 1 << 30, null);
-    lanes.onClaimed(inFlight);
+    limits.onClaimed(inFlight);
     try {
       ORDERS.files().stored(event, 1);
       publishReceipt(5_000_000);
@@ -52,7 +52,7 @@ class AttachmentsIT extends RunningService {
       pay(3).forEach(this::awaitSent);
       assertThat(stateOf(event)).isEqualTo("ABSENT");
     } finally {
-      lanes.onFinished(inFlight);
+      limits.onFinished(inFlight);
     }
 
     awaitSent(event);

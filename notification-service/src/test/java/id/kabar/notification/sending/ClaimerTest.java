@@ -40,12 +40,12 @@ class ClaimerTest {
   private final SendingState sending = mock(RETURNS_DEEP_STUBS);
   private final Routes routes = mock(RETURNS_DEEP_STUBS);
   private final RateLimit rateLimit = mock();
-  private final Lanes lanes = new Lanes();
+  private final LargeEmailLimits limits = new LargeEmailLimits();
   private final Claimer claimer =
       new Claimer(
           claims,
           dispatcher,
-          lanes,
+          limits,
           mock(),
           sending,
           routes,
@@ -149,7 +149,7 @@ class ClaimerTest {
               var claimed =
                   Collections.nCopies(
                       request.limit(), GivenEmails.withFile(request.lane(), 1, null));
-              claimed.forEach(lanes::onClaimed);
+              claimed.forEach(limits::onClaimed);
               served.addAll(claimed);
               free.addAndGet(-claimed.size());
               return claimed;
@@ -162,7 +162,7 @@ class ClaimerTest {
       claimer.poll();
       assertThat(Stream.generate(claimer::claimDue).takeWhile(claimed -> claimed).count())
           .isPositive();
-      served.subList(before, served.size()).forEach(lanes::onFinished);
+      served.subList(before, served.size()).forEach(limits::onFinished);
     }
     return served.stream().map(ClaimedEmail::lane).toList();
   }

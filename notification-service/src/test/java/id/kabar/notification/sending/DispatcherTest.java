@@ -56,7 +56,7 @@ class DispatcherTest {
     given(true, 8, 16);
     assertThat(dispatcher.freeCapacity(routes.primary())).isEqualTo(8);
 
-    when(routes.markedAtClaim()).thenReturn(null);
+    when(routes.providerMarkedAtClaim()).thenReturn(null);
     dispatcher.writeResults();
 
     assertThat(dispatcher.freeCapacity(routes.primary())).isEqualTo(16);
@@ -105,7 +105,7 @@ class DispatcherTest {
     when(calls.isEnabled()).thenReturn(running);
     when(writer.pending()).thenReturn(results);
     when(writer.untilNextFlush()).thenReturn(Duration.ofMillis(1));
-    when(routes.markedAtClaim()).thenReturn("http");
+    when(routes.providerMarkedAtClaim()).thenReturn("http");
     when(routes.primary().claimLimit(0)).thenReturn(claimLimit);
   }
 }

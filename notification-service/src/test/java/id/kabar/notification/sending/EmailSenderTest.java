@@ -103,9 +103,9 @@ class EmailSenderTest {
 
   @Test
   void claimRecordsMayBeSentOnlyWithIdempotencyKeys() {
-    assertThat(routes("http", accepting).markedAtClaim()).isEqualTo("http@default");
+    assertThat(routes("http", accepting).providerMarkedAtClaim()).isEqualTo("http@default");
     assertThat(routes("http", accepting).primary().limit()).isEqualTo(64);
-    assertThat(routes("ses", accepting).markedAtClaim()).isNull();
+    assertThat(routes("ses", accepting).providerMarkedAtClaim()).isNull();
     assertThat(routes("ses", accepting).primary().limit()).isEqualTo(10);
   }
 

@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SendLoopTest {
 
-  private final Lanes lanes = new Lanes();
+  private final LargeEmailLimits limits = new LargeEmailLimits();
   private final EmailProviders providers = mock();
-  private final SendLoop loop = new SendLoop(null, null, lanes, null, null, null, providers, null);
+  private final SendLoop loop = new SendLoop(null, null, limits, null, null, null, providers, null);
 
   @ParameterizedTest
   @CsvSource(
@@ -34,12 +34,12 @@ class SendLoopTest {
     when(providers.all())
         .thenReturn(List.of(new SelectedProvider("any", (_, _) -> "id", timeout, Duration.ZERO)));
     ClaimedEmail email = GivenEmails.withFile(lane, bytes, null);
-    lanes.onClaimed(GivenEmails.claimed(0, null));
+    limits.onClaimed(GivenEmails.claimed(0, null));
 
-    lanes.onClaimed(email);
+    limits.onClaimed(email);
     assertThat(loop.stopTimeout()).isEqualTo(with);
 
-    lanes.onFinished(email);
+    limits.onFinished(email);
     assertThat(loop.stopTimeout()).isEqualTo(without);
   }
 }

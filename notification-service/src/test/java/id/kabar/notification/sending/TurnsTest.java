@@ -66,7 +66,7 @@ class TurnsTest {
     private final String backlog;
     private final int permits;
     private final boolean probing;
-    private final Lanes lanes = new Lanes();
+    private final LargeEmailLimits limits = new LargeEmailLimits();
     private final List<ClaimedEmail> inFlight = new ArrayList<>();
 
     EndlessBacklog(String backlog, int permits, boolean probing) {
@@ -82,7 +82,7 @@ class TurnsTest {
         assertThat(Stream.generate(turns::claimBatch).takeWhile(claimed -> claimed).count())
             .isPositive();
         inFlight.forEach(email -> order.append(LETTERS.get(email.lane())));
-        inFlight.forEach(lanes::onFinished);
+        inFlight.forEach(limits::onFinished);
         inFlight.clear();
       }
       return order.toString();
@@ -95,15 +95,15 @@ class TurnsTest {
 
     @Override
     public boolean hasRoomForLargeEmail() {
-      return lanes.room(Lane.LARGE, permits) > 0;
+      return limits.room(Lane.LARGE, permits) > 0;
     }
 
     @Override
     public List<ClaimedEmail> claim(Lane lane, int limit) {
-      int capacity = Math.min(permits - inFlight.size(), lanes.room(lane, permits));
+      int capacity = Math.min(permits - inFlight.size(), limits.room(lane, permits));
       var email = new ClaimedEmail(null, "", Map.of(), 0, null, probing, false, lane, 1L, 0, null);
       var claimed = Collections.nCopies(hasDueEmails(lane) ? Math.min(limit, capacity) : 0, email);
-      claimed.forEach(lanes::onClaimed);
+      claimed.forEach(limits::onClaimed);
       inFlight.addAll(claimed);
       return claimed;
     }

@@ -14,12 +14,12 @@ import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
-import id.kabar.notification.inbox.Expiry;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.OrderingSettings;
+import id.kabar.notification.inbox.OutageHold;
 import id.kabar.notification.inbox.Results;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
@@ -64,7 +64,7 @@ public final class GivenStore implements AutoCloseable {
   public final Inbox inbox;
   public final Claims claims;
   public final Results results;
-  public final Expiry expiry;
+  public final OutageHold outageHold;
   public final WaitingEmails waiting;
   public final Pruning pruning;
   public final PossiblySentEmails possiblySent;
@@ -106,7 +106,7 @@ public final class GivenStore implements AutoCloseable {
     results = create(Results.class);
     create(ClassUtils.resolveClassName(Claims.class.getPackageName() + ".ExpiredEmails", null));
     claims = create(Claims.class);
-    expiry = create(Expiry.class);
+    outageHold = create(OutageHold.class);
     waiting = create(WaitingEmails.class);
     pruning = create(Pruning.class);
   }

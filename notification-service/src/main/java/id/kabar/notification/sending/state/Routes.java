@@ -102,7 +102,7 @@ public class Routes {
    * The provider for which a claim itself records "may be sent", saving one statement per email.
    * That is harmless only if every email can be repeated under its idempotency key.
    */
-  public @Nullable String markedAtClaim() {
+  public @Nullable String providerMarkedAtClaim() {
     return fallback == null && primary.provider().supportsIdempotencyKeys()
         ? primary.provider().identity()
         : null;

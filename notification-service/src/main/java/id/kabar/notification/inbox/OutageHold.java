@@ -12,16 +12,16 @@ import org.springframework.stereotype.Component;
 
 /** Dead-letters the emails that are due during an outage that has outlasted the hold. */
 @Component
-public class Expiry {
+public class OutageHold {
 
   private static final String DEAD_LETTER_WAITING =
-      SqlFile.read(Expiry.class, "dead-letter-waiting.sql");
+      SqlFile.read(OutageHold.class, "dead-letter-waiting.sql");
 
   private final QueueStatements statements;
   private final QueueMetrics metrics;
   private final Map<String, String> parameters;
 
-  Expiry(QueueStatements statements, QueueMetrics metrics, EmailProviders providers) {
+  OutageHold(QueueStatements statements, QueueMetrics metrics, EmailProviders providers) {
     this.statements = statements;
     this.metrics = metrics;
     this.parameters =

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
  * there is room for it, so it waits in the inbox, without a claim, a permit or a rate limit slot.
  */
 @Component
-class Lanes {
+class LargeEmailLimits {
 
   /** The last email may exceed it, so that no email is too large to be sent. */
   private static final long MAX_LARGE_BYTES = 12 * 1024 * 1024;

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LanesTest {
+class LargeEmailLimitsTest {
 
-  private final Lanes lanes = new Lanes();
+  private final LargeEmailLimits limits = new LargeEmailLimits();
 
   @ParameterizedTest
   @CsvSource(
@@ -32,14 +32,14 @@ class LanesTest {
   void memoryAndPermitsLimitOnlyLargeEmails(long bytes, int permits, int atOnce) {
     ClaimedEmail email = GivenEmails.withFile(LARGE, bytes, null);
     for (int i = 0; i < atOnce; i++) {
-      assertThat(lanes.room(LARGE, permits)).isOne();
-      lanes.onClaimed(email);
+      assertThat(limits.room(LARGE, permits)).isOne();
+      limits.onClaimed(email);
     }
-    assertThat(lanes.room(LARGE, permits)).isZero();
-    assertThat(lanes.room(SMALL, permits)).isGreaterThan(permits);
+    assertThat(limits.room(LARGE, permits)).isZero();
+    assertThat(limits.room(SMALL, permits)).isGreaterThan(permits);
 
-    lanes.onFinished(email);
-    assertThat(lanes.room(LARGE, permits)).isOne();
+    limits.onFinished(email);
+    assertThat(limits.room(LARGE, permits)).isOne();
   }
 
   /** Other instances take over a claim that is longer than {@code claim_is_live} allows. */
@@ -54,9 +54,11 @@ class LanesTest {
                 List.of(new Attachment("a.pdf", "application/pdf", new byte[9 << 20])));
     long ordinary = Math.max(15, timeout + 10);
 
-    assertThat(Lanes.claimLifetime(LARGE, Duration.ofSeconds(ordinary)))
+    assertThat(LargeEmailLimits.claimLifetime(LARGE, Duration.ofSeconds(ordinary)))
         .isGreaterThan(
-            Lanes.downloadTimeout(LARGE).plus(provider.maxCallTime(email)).plusSeconds(2))
+            LargeEmailLimits.downloadTimeout(LARGE)
+                .plus(provider.maxCallTime(email))
+                .plusSeconds(2))
         .isLessThan(Duration.ofSeconds(Math.max(120, 2 * ordinary)));
   }
 }
