@@ -488,7 +488,9 @@ begin
     return ledger_state = 'SENDING'; -- its attempt has no result, and only a claim from the inbox can take it over
 end $$;
 
--- The ledger: each email's claim and outcome. Its primary key removes duplicates.
+-- The ledger: each email's claim and outcome. enqueue.sql and claim.sql consult it to drop duplicates.
+-- unknown_since is the mark "may be sent". unsent_claim equals owner until the current claim has set that mark, so
+-- take_over_email can tell whether an expired claim had reached the provider.
 CREATE TABLE public.processed_event (
     event_id uuid NOT NULL,
     order_id uuid NOT NULL,
@@ -1335,6 +1337,7 @@ ALTER TABLE public.finished_email ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTI
 );
 
 -- The queue: unsent emails with their payloads and due times. While an email is claimed, due_at is the end of its claim.
+-- reported means that the email is the replay of a dead letter.
 CREATE TABLE public.inbox (
     event_id uuid NOT NULL,
     order_id uuid NOT NULL,

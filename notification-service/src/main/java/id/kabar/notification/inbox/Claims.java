@@ -225,7 +225,7 @@ public class Claims {
                           ? email(row, token, mode, request.lane(), now)
                           : null,
                       row.getString("status"),
-                      row.getBoolean("reported"),
+                      row.getBoolean("replayed"),
                       row.getBoolean("secret")));
       rows.stream()
           .filter(row -> row.email() != null)
@@ -261,7 +261,7 @@ public class Claims {
     parameters.put("fallback", fallback == null ? "{}" : capabilitiesOf(fallback));
     parameters.put("fixedBytes", Rows.of(request.fixedBytes()));
     parameters.put("dueFrom", dueFrom);
-    parameters.put("seen", checkpoints.requiredPosition());
+    parameters.put("requiredPosition", checkpoints.requiredPosition());
     return parameters;
   }
 

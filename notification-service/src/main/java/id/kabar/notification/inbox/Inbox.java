@@ -26,8 +26,8 @@ import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.stereotype.Component;
 
 /**
- * Enqueues each event once, however often Kafka delivers it (K-3): an event that is waiting, sent,
- * dead-lettered or discarded is not added again.
+ * Enqueues each event once, however often Kafka delivers it (guarantee K-3): an event that is
+ * waiting, sent, dead-lettered or discarded is not added again.
  */
 @Component
 public class Inbox {

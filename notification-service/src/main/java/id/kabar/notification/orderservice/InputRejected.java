@@ -1,7 +1,7 @@
 package id.kabar.notification.orderservice;
 
 /**
- * order-service does not accept what a person has entered. Repeating the request would not help.
+ * order-service does not accept what an operator has entered. Repeating the request would not help.
  */
 public final class InputRejected extends RuntimeException {
 

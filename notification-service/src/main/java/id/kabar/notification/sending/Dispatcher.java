@@ -107,7 +107,10 @@ class Dispatcher {
     }
   }
 
-  /** Until a failure is written, a crash would turn it into an unknown outcome. */
+  /**
+   * Until a failure is written, a crash would turn it into an unknown outcome. That is harmless
+   * only under an idempotency key.
+   */
   void record(Result result, Route route) {
     if (result instanceof Sent || route.provider().supportsIdempotencyKeys()) {
       writer.queue(result);

@@ -18,7 +18,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes "this email may be sent" durable before its last bytes leave the process.
+ * Makes "this email may be sent" durable before its last bytes leave the process. It is not needed
+ * where the claim has made that mark: for a provider with idempotency keys and without a fallback.
  *
  * <p>Every mark updates the ledger's one checkpoint row, so marks cannot commit concurrently. This
  * is a group commit without a delay: one statement at a time marks all emails that have
@@ -60,7 +61,8 @@ class MayBeSentWriter implements AutoCloseable {
     writer.execute(this::writeAccumulated);
     try {
       if (!request.marked().get()) {
-        throw new HandoverDenied("the claim expired or the email was discarded", null);
+        throw new HandoverDenied(
+            "the claim expired, the email was discarded, or the ledger is not verified", null);
       }
     } catch (ExecutionException e) {
       throw new HandoverDenied(DatabaseErrors.describe(e), e.getCause());

@@ -16,7 +16,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 
-/** The thread that flushes results, claims due emails, and expires those past the hold. */
+/** The thread that flushes results, claims due emails, and dead-letters them in a long outage. */
 @Component
 public class SendLoop implements SmartLifecycle {
 

@@ -16,8 +16,8 @@ import java.util.Map;
  * </ul>
  *
  * <p>Within a lane, claim.sql alternates between secret and other emails, and takes those that have
- * been due longest. {@code TurnsTest} has a table of examples. Only the send loop's thread uses
- * this class.
+ * been due longest, with the untried ones among them first. {@code TurnsTest} has a table of
+ * examples. Only the send loop's thread uses this class.
  */
 final class Turns {
 
@@ -109,7 +109,7 @@ final class Turns {
     return List.of(Lane.of(largeFirst, bulk), Lane.of(!largeFirst, bulk));
   }
 
-  /** Returns how many emails it counts as claimed. */
+  /** Returns the number of claimed emails. A probe counts as nine. */
   private int claim(Lane lane, int limit) {
     List<ClaimedEmail> emails = limit == 0 ? List.of() : queues.claim(lane, limit);
     if (emails.isEmpty()) {

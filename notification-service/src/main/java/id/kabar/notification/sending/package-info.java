@@ -7,6 +7,8 @@
  *   <li>{@code Dispatcher} gives each email a thread and a permit.
  *   <li>{@code EmailSender} makes the attempt: {@code EmailPreparer} builds the email, {@code
  *       ProviderCalls} sends it, and {@code Outcomes} names the result.
+ *   <li>During the call, {@code MayBeSentWriter} marks the email "may be sent", unless its claim
+ *       did.
  *   <li>{@code ResultWriter} records the result in the ledger.
  * </ol>
  *

@@ -1,10 +1,11 @@
 -- Locks the emails of one lane that have been due longest, decides the status of each, and claims those that are ready.
--- The mode is ACTIVE unless the primary provider is suspended. The functions are in schema.sql.
+-- The mode is ACTIVE; while the primary provider is suspended, it is PROBE, UNTRIED_PROBE or FALLBACK.
+-- The functions are in schema.sql.
 with due as materialized (
-    with permitted as materialized ( -- no row while sending is suspended, or a restore of the ledger is suspected
+    with permitted as materialized ( -- no row unless the provider's state permits this mode, and no restore is suspected
         select from provider_permission
-        where case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
-          and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
+        where case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end -- that is, not paused
+          and (select ledger_status(server, position, :requiredPosition) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
     )
     select locked.*, priority = 'SECRET' as secret,
            (select max(value::bigint) from jsonb_each_text(cast(:fixedBytes as jsonb))
@@ -47,7 +48,7 @@ with due as materialized (
 ), probe as ( -- one probe at a time across all instances
     update provider
     set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
-    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes'
+    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes' -- later, the clock was set back
                      when 'UNTRIED_PROBE' then shut_until is not null and untried_probe_at <= now()
           end
       and exists (select from inspected where status = 'READY' and (:mode = 'PROBE' or last_failed_at is null))
@@ -55,7 +56,7 @@ with due as materialized (
 ), ready as materialized ( -- secret emails and the others take turns, and either may use all turns
     select *,
            2 * row_number() over (partition by secret order by last_failed_at nulls first, due_at)
-             - (secret = :secretsTurn)::int as turn
+             - (secret = :secretsTurn)::int as turn -- 1, 3, 5 for the side whose turn it is
     from inspected
     where status = 'READY' and (:mode in ('ACTIVE', 'FALLBACK') or exists (select from probe))
     order by case when :mode in ('PROBE', 'UNTRIED_PROBE') then last_failed_at end nulls first, turn
@@ -75,11 +76,12 @@ with due as materialized (
     delete from inbox
     where event_id = any(array(select event_id from inspected where status = 'DUPLICATE'))
 )
-(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, bytes as attachment_bytes, secret,
+(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported as replayed, copy_of, bytes as attachment_bytes, secret,
         unknown_since, unknown_provider, unknown_attempts, sender_form, former_bodies,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
  from ready
+ -- The function writes the claims to the ledger, and returns the unknown outcomes from before them.
  join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, ''),
                    older_version => false) c
    on c.event = event_id

@@ -57,7 +57,7 @@ public class RepeatPolicy {
     if (unknown.keyValid()) {
       return Optional.empty();
     }
-    // Not for a count of zero: after a restore, most of those emails have been sent.
+    // A count of zero means that a restore has set the mark, and most such emails have been sent.
     if (retryUnknownAfter != null && unknown.count() == 1) {
       Duration left = retryUnknownAfter.minus(unknown.ago());
       return left.isPositive() ? Optional.of(Retry.notTried(email, left)) : Optional.empty();
