@@ -94,6 +94,7 @@ final class Restores {
         lose(report);
       }
     }
+    shop.noteForgottenCorrections(); // the reader polls before this step ends
     shop.customers().forEach(each -> each.rightAddress = Optional.empty());
     noteLostEvents();
   }
