@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The faults that each email has met. Only its own faults justify that Kabar withholds it. */
@@ -103,11 +104,14 @@ final class Faults {
    *
    * @param code OUTCOME_UNKNOWN, or else its reason, or else its cause
    */
-  boolean justify(EmailName email, String code, Instant failedAt) {
+  boolean justify(EmailName email, String code, String reason, Instant failedAt) {
     Set<Fault> met = of(email);
     return switch (code) {
       case "OUTCOME_UNKNOWN" ->
-          mayHaveLostItsRecord(email) || (met.contains(CALL_INTERRUPTED) && !canRepeatCall(email));
+          mayHaveLostItsRecord(email)
+              || (met.contains(CALL_INTERRUPTED)
+                  && (!canRepeatCall(email)
+                      || ("REQUEST_LOST".equals(reason) && awaitsLostReport(email))));
       case "REJECTED" -> met.contains(REJECTED);
       case "BOUNCED", "NOT_SENT_BY_PROVIDER" -> met.contains(NOT_ARRIVED);
       case "TEMPLATES_MISSING" -> lastedUntil(email, TEMPLATES_MISSING, failedAt);
@@ -148,6 +152,19 @@ final class Faults {
         && !lastedUntil(email, ADDRESS_IN_DOUBT, interrupted)
         && !lastedUntil(email, TEMPLATES_MISSING, interrupted)
         && interrupted.plus(KEY_VALIDITY).isAfter(world.time.instant());
+  }
+
+  /** Limit: Kabar cannot repeat a call whose content is lost until the repeated report arrives. */
+  private boolean awaitsLostReport(EmailName email) {
+    return of(email).contains(REPORT_LOST)
+        && (!shop.reportOf(email).inKabar
+            || world.relay.eventsOf(email).stream().anyMatch(this::mayBeUnread));
+  }
+
+  private boolean mayBeUnread(UUID event) {
+    return world.relay.unpublished().contains(event)
+        || world.kafka.unread().contains(event)
+        || world.kafka.hasDropped(event);
   }
 
   /** Limit: an email cannot be sent after orders.attachments.retention. */

@@ -36,13 +36,14 @@ final class Ledger {
   private static final String DEAD_LETTERS =
       """
       select event_id, case cause when 'OUTCOME_UNKNOWN' then cause else coalesce(reason, cause) end as code,
-             detail, last_failed_at
+             reason, detail, last_failed_at
       from dead_letter
       where state = 'OPEN'
       order by id
       """;
 
-  private record DeadLetter(UUID eventId, String code, String detail, Instant lastFailedAt) {}
+  private record DeadLetter(
+      UUID eventId, String code, String reason, String detail, Instant lastFailedAt) {}
 
   private final World world;
   private final Faults faults;
@@ -80,7 +81,7 @@ final class Ledger {
     for (DeadLetter each : open) {
       EmailName email = nameOf(each.eventId());
       Guarantee.NOTHING_WITHHELD_WITHOUT_FAULT.require(
-          faults.justify(email, each.code(), each.lastFailedAt()),
+          faults.justify(email, each.code(), each.reason(), each.lastFailedAt()),
           () ->
               "%s has met %s, but is %s: %s"
                   .formatted(email, faults.of(email), each.code(), each.detail()));
