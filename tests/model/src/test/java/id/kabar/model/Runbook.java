@@ -2,6 +2,7 @@ package id.kabar.model;
 
 import id.kabar.model.Report.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,16 +54,25 @@ final class Runbook {
         report.state = State.ABANDONED;
       } else {
         report.repeated = true;
-        if (report.is(Report.Type.EMAIL)) {
-          // Limit: a repeated email of an erased customer is stored until the erasure is repeated.
-          report.customer.all(Report.Type.ERASURE).stream()
-              .filter(each -> each.state == State.RECORDED && each.isKeptAt(world.time.instant()))
-              .forEach(each -> each.state = State.OWED);
-        }
         entrances.report(report);
+        if (report.is(Report.Type.EMAIL)) {
+          oweErasuresAfter(report);
+        }
       }
     }
     entrances.readTable();
+  }
+
+  /**
+   * Limit: a repeated email of an erased customer is stored until the erasure is repeated, even if
+   * the erasure's row has expired since Kabar recovered it.
+   */
+  private void oweErasuresAfter(Report email) {
+    Instant now = world.time.instant();
+    email.customer.all(Report.Type.ERASURE).stream()
+        .filter(each -> each.state == State.RECORDED)
+        .filter(each -> each.isKeptAt(now) || (email.inKabar && each.keptSince.isBefore(now)))
+        .forEach(each -> each.state = State.OWED);
   }
 
   void repeatCorrectionsAndErasures() {
