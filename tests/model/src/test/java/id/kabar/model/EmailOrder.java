@@ -51,7 +51,15 @@ final class EmailOrder {
     List<EmailName> events = List.copyOf(world.relay.emails().values());
     return LATER_KINDS.getOrDefault(email.kind(), Set.of()).contains(other.kind())
         || events.indexOf(email) < events.indexOf(other)
-        || wasReportedBefore(shop.reportOf(email), shop.reportOf(other));
+        || (wasReportedBefore(shop.reportOf(email), shop.reportOf(other))
+            && !awaitedLatePayment(email, events.subList(0, events.indexOf(other) + 1)));
+  }
+
+  /** Kabar cannot know that a cancelled order was paid until its payment arrives. */
+  private boolean awaitedLatePayment(EmailName email, List<EmailName> eventsSoFar) {
+    return email.kind().equals("paid-cancellation")
+        && shop.reportOf(email).customer.all(Report.Type.PAYMENT).stream()
+            .allMatch(payment -> payment.outOfTurn && !eventsSoFar.contains(payment.email));
   }
 
   private static boolean wasReportedBefore(Report report, Report other) {
