@@ -31,8 +31,8 @@ final class Privacy {
             : addressesFor(report, message.at());
     Guarantee.RIGHT_RECIPIENT.require(
         right.contains(message.content().to())
-            || report.email.equals(customer.redirects.get(message.content().to())),
-        () -> report.email + " went to " + message.content().to() + " instead of " + right);
+            || message.email().equals(customer.redirects.get(message.content().to())),
+        () -> message.email() + " went to " + message.content().to() + " instead of " + right);
   }
 
   /**
