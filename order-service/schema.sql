@@ -872,7 +872,8 @@ CREATE TABLE public.shop_erasure (
     id uuid NOT NULL,
     digest text NOT NULL,
     former_only boolean NOT NULL,
-    requested_at timestamp with time zone DEFAULT now() NOT NULL
+    requested_at timestamp with time zone DEFAULT now() NOT NULL,
+    address_ids uuid[]
 );
 
 ALTER TABLE ONLY public.address_confirmation

@@ -69,8 +69,14 @@ final class ErasureSql {
   static final String LIST_ORDER =
       "update repeated_erasure set ids = ids || id from orders where order_number = ? and salt = ?";
 
+  /** A failed row of a corrected order may have any of its addresses, which are gone after this. */
   static final String RECORD =
       """
+      with pending as (
+        insert into shop_erasure (id, digest, former_only, address_ids)
+        select :salt, :digest, :formerOnly, :addresses::uuid[]
+        where cardinality(:addresses::uuid[]) > 0
+      )
       insert into shop_change (type, payload)
       select 'kabar-erasure', to_json((:salt, :digest, :formerOnly, now(),
         :orders::uuid[] || array(select id from email_request where event_id = any(:events::uuid[])),
@@ -99,7 +105,7 @@ final class ErasureSql {
    */
   static final String FINISH_REPEAT =
       """
-      insert into shop_erasure select salt, digest, former_only, erased_at from repeated_erasure where salt = :salt
+      insert into shop_erasure select salt, digest, former_only, erased_at, event_ids from repeated_erasure where salt = :salt
       on conflict do nothing;
       insert into erased_order
       select id, case when id = salt then event_ids else '{}' end, clock_timestamp()

@@ -1,6 +1,7 @@
 package id.kabar.orders.shopoutbox.erasure;
 
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.shopoutbox.erasure.AddressErasure.Request;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
 import id.kabar.orders.shopoutbox.table.Payload;
@@ -9,8 +10,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -24,6 +27,7 @@ final class ErasurePass {
   private final long now;
   private final Set<String> erasedOrders;
   private final Set<String> erasedEmails;
+  private final Set<String> addressIds;
   private final Map<String, String> emailIds = new HashMap<>();
   private final Map<Stored, String> missingIds = new HashMap<>();
   private final List<Stored> ofErased = new ArrayList<>();
@@ -39,6 +43,7 @@ final class ErasurePass {
     now = rows.shop().inTransaction(time -> time);
     erasedOrders = kabar.sql(RowErasureSql.ERASED_ORDERS).query((row, _) -> row.getString(1)).set();
     erasedEmails = kabar.sql(RowErasureSql.ERASED_EMAILS).query((row, _) -> row.getString(1)).set();
+    addressIds = kabar.sql(RowErasureSql.ADDRESS_IDS).query((row, _) -> row.getString(1)).set();
     RowCallbackHandler addIds = row -> emailIds.put(row.getString(1), row.getString(2));
     kabar.sql(RowErasureSql.EMAIL_IDS).query(addIds);
   }
@@ -116,7 +121,14 @@ final class ErasurePass {
     }
     var addresses = new PayloadAddresses(payload);
     return addresses.recipient().isPresent()
-        && addresses.persons().noneMatch(it -> requests.stream().anyMatch(r -> r.isFor(it)));
+        && addresses.persons().noneMatch(it -> isErased(it, row.report().orderNumber()));
+  }
+
+  /** Whether a request names this address, or the erased order of this number has had it. */
+  private boolean isErased(EmailAddress address, @Nullable String number) {
+    var inOrder = ErasedAddress.of(address, Objects.toString(number, ""), List.of());
+    return requests.stream()
+        .anyMatch(it -> it.isFor(address) || addressIds.contains(inOrder.idIn(it.id()).toString()));
   }
 
   private List<Request> erase() {

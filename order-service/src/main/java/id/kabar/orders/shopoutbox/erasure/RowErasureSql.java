@@ -15,6 +15,8 @@ final class RowErasureSql {
       order by requested_at
       """;
 
+  static final String ADDRESS_IDS = "select unnest(address_ids) from shop_erasure";
+
   static final String FINISH = "delete from shop_erasure where id = ?";
 
   static final String ERASED_ORDERS =

@@ -125,6 +125,21 @@ abstract class ChangeRowsContract {
   }
 
   @Test
+  void erasureCoversAFailedRowWithAFormerAddressButNotAnotherPersons() {
+    place("A", "typo", true);
+    correct("A", "ani");
+    for (String name : List.of("typo", "budi")) {
+      insert("payment", payment("A", name).replace("}", ", 'unknown': 1}"));
+    }
+    drain();
+
+    erase("ani", false);
+
+    awaitErasures();
+    assertThat(column("payload").toString()).contains("budi@").doesNotContain("typo@");
+  }
+
+  @Test
   void erasureIsRepeatedAfterEachLossAndSparesLaterOrders() {
     pay("A", "ani");
     insert("email", "{'kind': 'notice', 'key': '#E', 'to': '#ani@example.com'}");
