@@ -2,17 +2,23 @@ package id.kabar.orders.shopoutbox;
 
 import id.kabar.orders.recovery.RowPosition;
 import id.kabar.orders.recovery.TableEnd;
+import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.table.Ascii;
+import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.time.Clock;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.stereotype.Component;
 
-/** Reads the end of the table on one of the operators' connections. */
+/** Places a request among the rows of the table, on one of the operators' connections. */
 @Component
 record LastRow(ShopOutbox outbox, Clock clock) implements TableEnd {
 
@@ -23,18 +29,44 @@ record LastRow(ShopOutbox outbox, Clock clock) implements TableEnd {
   @Override
   public RowPosition now() {
     var byTime = new RowPosition(null, clock.millis());
-    return !outbox.isEnabled()
-        ? byTime
-        : CompletableFuture.supplyAsync(this::read, Thread::startVirtualThread)
-            .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-            .exceptionally(
-                failure -> {
-                  log.warn(
-                      "Ranking a correction by its time, because the shop's outbox is unreachable: {}",
-                      failure.toString());
-                  return byTime;
-                })
-            .join();
+    return outbox.isEnabled()
+        ? attempt(this::read, byTime, "Ranking a correction by its time")
+        : byTime;
+  }
+
+  @Override
+  public void outrankRetries(String orderNumber) {
+    attempt(
+        () -> outbox.inTransaction((shop, _) -> clearFailedAddresses(shop, orderNumber)),
+        0,
+        "A retried row may replace a newer correction");
+  }
+
+  private static int clearFailedAddresses(ShopConnection shop, String number) {
+    record Open(long id, boolean failed, long waitedMs, @Nullable String orderNumber) {}
+    String stored = Ascii.escape(number, Row.ORDER_NUMBER_LENGTH);
+    return shop
+        .sql(ShopOutboxSql.OPEN_CORRECTIONS)
+        .query(new DataClassRowMapper<>(Open.class))
+        .list()
+        .stream()
+        .filter(it -> !it.failed() && it.waitedMs() < 0 && Objects.equals(stored, it.orderNumber()))
+        .mapToInt(it -> shop.sql(ShopOutboxSql.CLEAR_FAILED_ADDRESS).param(it.id()).update())
+        .sum();
+  }
+
+  private static <T> T attempt(Supplier<T> work, T fallback, String consequence) {
+    return CompletableFuture.supplyAsync(work, Thread::startVirtualThread)
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .exceptionally(
+            failure -> {
+              log.warn(
+                  "{}, because the shop's outbox is unreachable: {}",
+                  consequence,
+                  failure.toString());
+              return fallback;
+            })
+        .join();
   }
 
   private RowPosition read() {

@@ -19,6 +19,7 @@ import id.kabar.orders.order.payment.OrderPayments;
 import id.kabar.orders.recovery.Origin;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.recovery.RowPosition;
 import id.kabar.orders.recovery.TableEnd;
 import id.kabar.orders.security.Caller;
 import java.time.Duration;
@@ -131,9 +132,16 @@ public class OrderRequests {
     if (request.requestedBy() == null && !recovery.keepsChanges()) {
       recovery.noteReport(Origin.Http.REQUEST);
     }
-    return corrections.correct(
-        new OrderSelector(id, request.orderNumber(), null),
-        request.toNewCorrection(caller.name()),
-        end.now());
+    RowPosition position = end.now();
+    Recorded<Order> corrected =
+        corrections.correct(
+            new OrderSelector(id, request.orderNumber(), null),
+            request.toNewCorrection(caller.name()),
+            position);
+    String number = corrected.value().orderNumber();
+    if (number != null && position.id() != null) {
+      end.outrankRetries(number);
+    }
+    return corrected;
   }
 }

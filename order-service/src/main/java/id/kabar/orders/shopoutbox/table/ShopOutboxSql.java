@@ -64,6 +64,10 @@ public final class ShopOutboxSql {
       where status in ('waiting', 'failed') and (type < 'e' or type > 't') and lower(type) like '%correction%'
       """;
 
+  /** Without the hash of the address that has failed, a retried correction is ranked by its id. */
+  public static final String CLEAR_FAILED_ADDRESS =
+      "update kabar_outbox set waited_ms = 0 where id = ? and status = 'waiting' and waited_ms < 0";
+
   public static final String LAST_ROW =
       "select id, EPOCH_MS[created_at] as created_ms from kabar_outbox order by id desc limit 1";
 

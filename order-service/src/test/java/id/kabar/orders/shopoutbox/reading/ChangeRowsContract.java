@@ -382,6 +382,19 @@ abstract class ChangeRowsContract {
   }
 
   @Test
+  void requestOutranksARetriedRowThatStillWaits() {
+    pay("A", "typo");
+    insert("correction", correction("A", "not valid"));
+    drain();
+    api.post("/shop-outbox/2/retry", correction("A", "outranked"), Shop.operator());
+
+    correct("A", "ani");
+
+    assertThat(column("status")).containsOnly("done");
+    assertThat(address("A")).isEqualTo("ani");
+  }
+
+  @Test
   void unreachableShopBlocksNoChangeAndGetsItsRowLater() {
     pay("A", "typo");
     pay("B", "budi");
