@@ -129,6 +129,10 @@ record CorrectionsFirst(
           NewCorrection correction =
               read(row, CorrectAddress.class).toNewCorrection(NewCorrection.BY_ROW);
           early.keep(row.orderNumber(), correction, placed(row, own, related), wait);
+          if (row.isReaddressed()
+              && related.stream().anyMatch(it -> it.kind() == Kind.ORDER_OR_PAYMENT)) {
+            return; // the order would take a later correction first, and this row would replace it
+          }
         }
       } catch (ErrorResponseException _) {
         // The row gets this error at its own turn.
