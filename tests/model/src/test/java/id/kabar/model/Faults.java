@@ -13,8 +13,10 @@ import static id.kabar.model.Faults.Fault.TEMPLATES_MISSING;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -71,20 +73,21 @@ final class Faults {
 
   /** Runs a step, and notes the faults that hold before or after it. */
   void during(Runnable step) {
-    Map<Report, Fault> before = lasting();
+    List<Map.Entry<Report, Fault>> before = lasting();
     step.run();
-    before.forEach(this::note);
-    lasting().forEach(this::note);
+    Stream.concat(before.stream(), lasting().stream())
+        .forEach(each -> note(each.getKey(), each.getValue()));
     world.provider.takeFaults().forEach(this::note);
   }
 
-  private Map<Report, Fault> lasting() {
-    Map<Report, Fault> lasting = new HashMap<>();
+  private List<Map.Entry<Report, Fault>> lasting() {
+    List<Map.Entry<Report, Fault>> lasting = new ArrayList<>();
     for (Report report : shop.reports()) {
       if (Brands.lacksTemplates(report)) {
-        lasting.put(report, TEMPLATES_MISSING);
-      } else if (!report.body.containsKey("to") && report.customer.isAddressInDoubt()) {
-        lasting.put(report, ADDRESS_IN_DOUBT);
+        lasting.add(Map.entry(report, TEMPLATES_MISSING));
+      }
+      if (!report.body.containsKey("to") && report.customer.isAddressInDoubt()) {
+        lasting.add(Map.entry(report, ADDRESS_IN_DOUBT));
       }
     }
     return lasting;
