@@ -65,7 +65,15 @@ final class Erasures {
   }
 
   void eraseFormerRecipient(Customer customer) {
-    apply(customer.add(ERASURE_OF_FORMER_ADDRESS, null, Map.of("address", customer.firstAddress)));
+    apply(
+        customer.add(
+            ERASURE_OF_FORMER_ADDRESS,
+            null,
+            Map.of(
+                "address",
+                customer.firstAddress,
+                "replacedBy",
+                customer.rightAddress.orElseThrow())));
   }
 
   /** Limit: an address is a former one only once Kabar has applied its correction. */
@@ -82,6 +90,7 @@ final class Erasures {
     return customer
         .rightAddress
         .or(() -> entrances.addressOf(customer))
+        .or(() -> successorOfErasedRecipient(customer))
         .or(
             () ->
                 customer.reports.reversed().stream()
@@ -89,6 +98,13 @@ final class Erasures {
                     .map(Report::address)
                     .findFirst())
         .orElseGet(customer::address);
+  }
+
+  private static Optional<String> successorOfErasedRecipient(Customer customer) {
+    return customer.all(ERASURE_OF_FORMER_ADDRESS).stream()
+        .filter(each -> each.inKabar)
+        .flatMap(each -> Optional.ofNullable(each.text("replacedBy")).stream())
+        .findAny();
   }
 
   void apply(Report erasure) {
