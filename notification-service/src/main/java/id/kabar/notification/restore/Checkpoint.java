@@ -21,6 +21,11 @@ public record Checkpoint(long position, String server, String verifiedServer) {
     return verifiedServer.isEmpty();
   }
 
+  /** The first verification sets the position to 1, and a send sets it to its time. */
+  boolean hasSent() {
+    return position > 1;
+  }
+
   /** Whether an operator has declared a restore, as the backup runbook describes. */
   public boolean isDeclaredRestored() {
     return verifiedServer.equals("restored");

@@ -90,8 +90,7 @@ public class LedgerVerifier {
   }
 
   private void compare(Checkpoint stored, long copy) {
-    boolean copyExpected =
-        stored.position() > 0 && !stored.isFirstCheck() && !stored.isDeclaredMoved();
+    boolean copyExpected = stored.hasSent() && !stored.isFirstCheck() && !stored.isDeclaredMoved();
     if (stored.isDeclaredRestored() || (copy == 0 && copyExpected)) {
       rewind(stored, copy, /* copyIsReliable= */ false);
     } else if (copy > stored.position()) {
@@ -121,7 +120,7 @@ public class LedgerVerifier {
 
   private void confirm(Checkpoint stored) {
     if (ledger.confirm(stored, maxClockSkew)) {
-      ledger.noteCopy(stored.position()); // a new Kafka gets its copy before the next poll
+      ledger.noteCopy(ledger.read().position()); // a new Kafka gets its copy before the next poll
       log.info(
           stored.isDeclaredMoved()
               ? "The notifications database was declared moved; its unsent emails are sent normally"

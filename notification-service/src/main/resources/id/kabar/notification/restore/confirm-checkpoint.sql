@@ -1,6 +1,7 @@
 -- Permits claims again, unless the checkpoint or the server has changed since the verification read them.
 update ledger_checkpoint
 set server = :server,
+    position = greatest(position, 1), -- so that Kafka has a copy before the first send
     restarted_at = greatest(restarted_at, case when :mayHaveLost then now() + cast(:skew as interval) end),
     doubt_provider = case
         when provider <> :providerInUse then 'unknown'

@@ -38,7 +38,7 @@ final class Restores {
   /** What the latest restored backup had. */
   private long restoredCheckpoint;
 
-  private Set<EmailName> restoredAsFinished = Set.of();
+  private Set<EmailName> restoredAsFinished;
 
   Restores(World world, Shop shop, Entrances entrances, Sender sender, Guarantees guarantees) {
     this.world = world;
@@ -147,10 +147,6 @@ final class Restores {
     }
     if (rewound) {
       noteLostFromLedger(world.kafka.checkpointAt(), _ -> false);
-    }
-    // Limit: on a new server, a copy that never reached Kafka looks like one that Kafka has lost.
-    if (!sender.hasVerifiedAfter(restartedAt) && sender.hasCheckpointWithoutCopy()) {
-      noteLostFromLedger(world.time.instant(), _ -> false);
     }
   }
 

@@ -31,7 +31,6 @@ final class Sender {
 
   final GivenReconciliation reconciliation;
   private Instant verifiedAt = Instant.MIN;
-  private boolean killedBeforeFirstCopy;
 
   Sender(World world, Guarantees guarantees) {
     this.world = world;
@@ -115,7 +114,6 @@ final class Sender {
       world.provider.duringCalls(() -> {});
       duringCall.forEach(world.notifications::returnTo);
       guarantees.duplicates.noteCheckpointNotCopied(claimed.getFirst().eventId());
-      killedBeforeFirstCopy = world.kafka.read() == 0;
     }
     restart();
   }
@@ -142,23 +140,11 @@ final class Sender {
     reconciliation.verify();
     if (isVerified()) {
       verifiedAt = world.time.instant();
-      killedBeforeFirstCopy = false;
     }
   }
 
   boolean hasVerifiedAfter(Instant time) {
     return verifiedAt.isAfter(time);
-  }
-
-  /** Limit: it reads the ledger's checkpoint, because a restore may have undone the first send. */
-  boolean hasCheckpointWithoutCopy() {
-    return killedBeforeFirstCopy
-        && world
-            .notifications
-            .jdbc()
-            .sql("select position > 0 from ledger_checkpoint")
-            .query(Boolean.class)
-            .single();
   }
 
   private boolean isVerified() {
