@@ -167,7 +167,7 @@ record CorrectionsFirst(
   private static CorrectionRow placed(RelatedRow row, RowOrigin own, List<RelatedRow> related) {
     RowPosition position =
         related.stream()
-            .filter(other -> other.kind() != Kind.ORDER_OR_PAYMENT && other.id() < row.id())
+            .filter(other -> other.kind() != Kind.ORDER_OR_PAYMENT && row.follows(other))
             .map(other -> RowPosition.of(other.key()))
             .reduce(RowPosition.of(row.key()), RowPosition::orLater);
     return new CorrectionRow(row.key(), position, own.recovered(), row.isReaddressed());

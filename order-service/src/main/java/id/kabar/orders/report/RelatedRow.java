@@ -39,4 +39,10 @@ public record RelatedRow(
   boolean isReaddressed() {
     return failedWith < 0 && failedWith != addressHash(payload.get());
   }
+
+  /** An edited correction is also newer than those that have failed and were not edited. */
+  boolean follows(RelatedRow other) {
+    return other.id < id
+        || (other.failedWith < 0 && other.failedWith == other.addressHash() && isReaddressed());
+  }
 }

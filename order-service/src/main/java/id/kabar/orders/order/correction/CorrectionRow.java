@@ -8,7 +8,7 @@ import id.kabar.orders.recovery.RowPosition;
 /**
  * The row of the shop's outbox that reports a correction.
  *
- * @param position its id, with the latest time of the order's unfinished corrections up to it
+ * @param position not before those of the order's unfinished corrections that it follows
  * @param recovered whether it is applied during a recovery
  * @param readdressed whether it has failed with another address
  */
@@ -21,5 +21,10 @@ public record CorrectionRow(
 
   long id() {
     return requireNonNull(position.id());
+  }
+
+  /** Whether an edit has made it newer than a row with a higher id. */
+  boolean overtakesOthers() {
+    return id() != requireNonNull(RowPosition.of(key).id());
   }
 }

@@ -86,16 +86,16 @@ public class OrderCorrections {
     boolean outranked = corrections.isOutranked(number, row.key());
     if (outranked && !applied && !row.readdressed()) {
       order.addFormerAddress(address); // the shop's other rows may name it
-      var unchanged = new Recorded<>(order, false);
-      return address.isSameMailbox(order.customerEmail())
-          ? unchanged
-          : unchanged.ignoring("customerEmail", OUTRANKED);
+      return new Recorded<>(order, false).ignoring("customerEmail", OUTRANKED);
     }
-    long createdMs = notBeforePrevious(number, row.position()).createdMs();
+    RowPosition position = notBeforePrevious(number, row.position());
     boolean changed = apply(order, correction, row);
     if (!outranked) {
-      corrections.setPosition(number, row.id(), createdMs, null);
-    } else if (!row.recovered()) {
+      corrections.setPosition(number, row.id(), position.createdMs(), null);
+    } else if (row.overtakesOthers()) {
+      corrections.setPosition(number, position.id(), position.createdMs(), null);
+    }
+    if ((outranked || row.overtakesOthers()) && !row.recovered()) {
       addChange(order, correction); // a recovery would rank this row by its old id
     }
     return new Recorded<>(order, changed);
