@@ -37,7 +37,7 @@ final class Customer {
   /** The latest of them for a standalone email, unless a restore has followed. */
   Optional<String> rightAddress = Optional.empty();
 
-  /** Whether another customer's payment under this number has failed. Nobody dismisses it. */
+  /** Whether another customer's payment under this number has failed. */
   boolean disputed;
 
   /** Whether the shop reports nothing more about them. */

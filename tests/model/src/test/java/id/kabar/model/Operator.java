@@ -214,6 +214,36 @@ final class Operator {
     }
   }
 
+  /**
+   * Limit: a row that fails under a disputed number may be the other customer's, so an earlier
+   * erasure covers it only once the dispute has ended and the row is retried.
+   */
+  void endDisputesOfErasedOrders() {
+    for (Report failed : failedRows()) {
+      Customer customer = failed.customer;
+      if (customer.disputed
+          && failed.rejections.containsAll(
+              List.of(Rejections.Cause.NUMBER_DISPUTED, Rejections.Cause.CUSTOMER_ERASED))) {
+        world
+            .shopDatabase
+            .jdbc()
+            .sql("select id from kabar_outbox where status = 'failed' and order_number = ?")
+            .param(customer.number)
+            .query(Long.class)
+            .list()
+            .stream()
+            .filter(row -> customer.reports.stream().noneMatch(own -> own.row == row))
+            .forEach(
+                row ->
+                    world
+                        .orderService
+                        .post("/shop-outbox/" + row + "/dismiss", Map.of())
+                        .requireSuccess());
+        retry(failed);
+      }
+    }
+  }
+
   void dismiss(Report failed) {
     world.orderService.post("/shop-outbox/" + failed.row + "/dismiss", Map.of()).requireSuccess();
     failed.state = State.ABANDONED;

@@ -97,6 +97,7 @@ final class Run {
     for (int round = 0;
         round < 2 && !shop.reports().equals(shop.reports(State.RECORDED));
         round++) {
+      operator.endDisputesOfErasedOrders();
       RUNBOOK.forEach(this::apply);
     }
     CATCH_UP.forEach(this::apply);
