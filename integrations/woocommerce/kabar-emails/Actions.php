@@ -13,7 +13,7 @@ defined('ABSPATH') || exit;
 final class Actions
 {
     private const ACTION = 'kabar_emails';
-    private const FOR_ADMINISTRATORS = ['live', 'copy', 'erased', 'test', 'support'];
+    private const FOR_ADMINISTRATORS = ['live', 'copy', 'erased', 'test', 'arrived', 'support', 'bypass', 'resume'];
 
     public function __construct(
         private readonly Site $site,
@@ -21,6 +21,7 @@ final class Actions
         private readonly Problems $problems,
         private readonly Erasure $erasure,
         private readonly Handover $handover,
+        private readonly Flow $flow,
     ) {
     }
 
@@ -57,6 +58,8 @@ final class Actions
                 'erased' => $this->erasure->confirm($item),
                 'hide' => $this->emails->hide($item),
                 'test' => $this->handover->sendTest($item),
+                'arrived' => $this->confirmTest(),
+                'bypass', 'resume' => $this->flow->bypass($command === 'bypass'),
                 'support' => $this->setSupportUrl($item),
                 default => $this->problems->dismiss($command, wp_parse_id_list($item)),
             };
@@ -65,6 +68,15 @@ final class Actions
         }
         wp_safe_redirect(wp_get_referer() ?: StatusPage::url());
         exit;
+    }
+
+    /** Kabar also reports an email as sent if its setting email.redirect-to has sent it to another address. */
+    private function confirmTest(): void
+    {
+        if (!$this->flow->testedAt()) {
+            throw new InvalidArgumentException(esc_html__('Kabar has not sent a test email yet.', 'kabar-emails'));
+        }
+        $this->site->markTested();
     }
 
     private function setSupportUrl(string $url): void

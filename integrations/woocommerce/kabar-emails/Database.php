@@ -12,6 +12,7 @@ final class Database
 {
     /** In place of an order's id, for work on the whole site. */
     public const SITE_LOCK = 0;
+    public const ALERT_LOCK = -1;
 
     public function hasColumn(string $table, string $column): bool
     {

@@ -24,6 +24,28 @@ final class EmailText
         };
     }
 
+    /** For an email that needs attention. It is empty if there is nothing to do. */
+    public static function nextStep(object $email): string
+    {
+        return match ($email->delivery ?: $email->state) {
+            'sent', 'other', 'unknown' => '',
+            'waiting', 'accepted' => __('Do not resend it: it is still queued.', 'kabar-emails'),
+            Emails::TOO_OLD => sprintf(
+                /* translators: %s: a shell command */
+                __('Do not resend it. After the upgrade of Kabar, "%s" sends it.', 'kabar-emails'),
+                Problem::RETRY_COMMAND,
+            ),
+            'rejected' => __('Correct the order, and send its details under "Order actions".', 'kabar-emails'),
+            'attention OUTCOME_UNKNOWN', 'sending' => __('Ask the recipient whether it arrived.', 'kabar-emails'),
+            default => match (true) {
+                $email->state !== 'kabar' => __('If it is still needed, use "Order actions".', 'kabar-emails'),
+                in_array($email->delivery, ['failed', 'attention REJECTED'], true) =>
+                    __('Correct the address if it is wrong, and resend the email on the support page.', 'kabar-emails'),
+                default => __('Resend it on the support page.', 'kabar-emails'),
+            },
+        };
+    }
+
     private static function delivery(object $email): string
     {
         [$delivery, $reason] = explode(' ', "$email->delivery ");
@@ -36,7 +58,9 @@ final class EmailText
             'sent' => $email->reason === 'failed'
                 ? __('Sent after a failure, possibly to another address. See the support page.', 'kabar-emails')
                 : __('Sent by Kabar.', 'kabar-emails'),
-            'rejected' => __('Not sent: Kabar rejected it.', 'kabar-emails') . " $email->error$stale",
+            'rejected' => $email->delivery === Emails::TOO_OLD
+                ? __('Not sent: Kabar was too old for this plugin.', 'kabar-emails')
+                : __('Not sent: Kabar rejected it.', 'kabar-emails') . " $email->error$stale",
             'failed' => __('Not delivered: it bounced, or the provider dropped it.', 'kabar-emails') . " $stale",
             'attention' => self::reason($reason) . " $stale",
             'discarded' => __('Discarded in Kabar, or expired.', 'kabar-emails'),
@@ -48,8 +72,8 @@ final class EmailText
     private static function reason(string $code): string
     {
         return match ($code) {
-            'OUTCOME_UNKNOWN' => __('It may have been sent. Find out before you send it again.', 'kabar-emails'),
-            'REJECTED' => __('Not sent: the mail server rejected the address or the content.', 'kabar-emails'),
+            'OUTCOME_UNKNOWN' => __('It may have been sent.', 'kabar-emails'),
+            'REJECTED' => __('Not sent: the mail server rejected it. The address may not exist.', 'kabar-emails'),
             'CREDENTIALS_REFUSED' => __("Not sent: the mail server rejected Kabar's account.", 'kabar-emails'),
             'PROVIDER_UNAVAILABLE' => __('Not sent: the mail server was unavailable for too long.', 'kabar-emails'),
             /* translators: %s: a code, such as UNEXPECTED */

@@ -14,14 +14,23 @@ defined('ABSPATH') || exit;
  */
 final class Emails
 {
-    private const LATE = 'e.created_at < unix_timestamp() - 300';
+    public const LATE_SECONDS = 300;
+
+    /** Kabar 0.5.0 has no code for this error, but the text of a released version cannot change. */
+    public const ROW_TOO_NEW = "o.status = 'failed' and instr(o.error, 'message.mime is not a known field')";
+
+    /** The delivery of such a row. */
+    public const TOO_OLD = 'rejected KABAR_TOO_OLD';
+
+    private const LATE = 'e.created_at < unix_timestamp() - ' . self::LATE_SECONDS;
 
     /** The emails that need attention, by the code of their notice. */
     private const PROBLEMS = [
-        'waiting' => "e.delivery = 'waiting' and " . self::LATE,
-        'delayed' => "e.delivery = 'accepted' and " . self::LATE,
-        'undelivered' => "substring_index(e.delivery, ' ', 1) in ('rejected', 'failed', 'attention', 'unknown')",
-        'unsent' => "e.state = 'failed' or e.state = 'sending' and " . self::LATE,
+        'delayed' => "e.delivery in ('waiting', 'accepted') and " . self::LATE,
+        'retry' => "e.delivery = '" . self::TOO_OLD . "'",
+        'undelivered' => "e.delivery in ('rejected', 'failed', 'unknown') or left(e.delivery, 9) = 'attention'",
+        'dropped' => "e.delivery = 'blocked'",
+        'unsent' => "e.state = 'failed' and e.delivery <> 'blocked' or e.state = 'sending' and " . self::LATE,
         'wordpress' => "e.state = 'sent'",
     ];
 
@@ -34,8 +43,11 @@ final class Emails
 
     private const BATCH = 2000;
 
-    public function __construct(private readonly Database $db, private readonly Site $site)
-    {
+    public function __construct(
+        private readonly Database $db,
+        private readonly Site $site,
+        private readonly Flow $flow,
+    ) {
     }
 
     public function register(): void
@@ -62,7 +74,7 @@ final class Emails
         return $this->db->attempt(fn (): int => $this->db->execute(
             'insert ignore into {prefix}kabar_emails
                 (email_key, order_id, title, recipient, state, reason, outbox_id, has_row, delivery, unseen, created_at)
-                values (%s, %d, %s, %s, %s, %s, nullif(%d, 0), %d, %s, %d, unix_timestamp())',
+                values (%s, %d, %s, %s, %s, %s, nullif(%d, 0), %d, %s, true, unix_timestamp())',
             $key,
             $orderId,
             wp_check_invalid_utf8($title, true),
@@ -72,14 +84,20 @@ final class Emails
             $row,
             (int) ($row > 0),
             $row ? 'waiting' : (isset(self::STORED_AS[$state]) ? $state : ''),
-            (int) ($state !== 'blocked'),
         ));
     }
 
-    public function setState(string $key, string $state): void
+    public function setState(string $key, string $state, bool $needsNotice): void
     {
-        $update = 'update {prefix}kabar_emails set state = %s where email_key = %s';
-        $this->db->attempt(fn (): int => $this->db->execute($update, $state, $key));
+        $update = 'update {prefix}kabar_emails set state = %s, unseen = %d where email_key = %s';
+        $this->db->attempt(fn (): int => $this->db->execute($update, $state, (int) $needsNotice, $key));
+    }
+
+    /** @return list<object> oldest first */
+    public function to(string $address, int $limit, int $offset): array
+    {
+        $page = "order by e.created_at, e.email_key limit $limit offset $offset";
+        return $this->where("lower(e.recipient) = binary lower(%s) $page", $address);
     }
 
     /** @return list<object> oldest first */
@@ -130,6 +148,7 @@ final class Emails
         $changed = $this->db->select("select e.email_key, e.delivery, o.id is not null as found, case
                 when o.id is null then if(e.delivery in ('waiting', 'accepted'), 'unknown', e.delivery)
                 when o.status = 'waiting' then 'waiting'
+                when " . self::ROW_TOO_NEW . " then '" . self::TOO_OLD . "'
                 when o.status = 'failed' then 'rejected'
                 when left($outcome, 10) = 'attention ' then concat('attention ', substring_index($outcome, ' ', -1))
                 when $outcome is not null then substring_index($outcome, ' ', 1)
@@ -143,11 +162,7 @@ final class Emails
             $groups["$email->found/$email->delivery/$email->reported"][] = $email;
         }
         array_map($this->store(...), $groups);
-
-        $deliveredTest = "select 1 from {prefix}kabar_emails where order_id = 0 and delivery = 'sent'";
-        if ($this->site->awaitsTest() && $this->db->select($deliveredTest)) {
-            $this->site->markTested();
-        }
+        $this->flow->checkVersion();
     }
 
     /** @param non-empty-list<object> $emails that have changed in the same way */
@@ -155,7 +170,7 @@ final class Emails
     {
         [$before, $now, $found] = [$emails[0]->delivery, $emails[0]->reported, (int) $emails[0]->found];
         $unseen = match (true) {
-            $now === 'rejected' && !$found => 'false', // an operator has dismissed the row
+            str_starts_with($now, 'rejected') && !$found => 'false', // an operator has dismissed the row
             $now === $before => 'unseen',
             in_array($now, ['', 'sent', 'discarded', 'erased'], true) => 'false',
             default => 'true',
@@ -173,10 +188,10 @@ final class Emails
     }
 
     /** @return list<object> */
-    private function where(string $condition): array
+    private function where(string $condition, string ...$values): array
     {
         $columns = 'e.*, o.error, ' . self::LATE . ' as is_late, ' . self::problem() . ' as needs_attention';
-        return $this->db->select("select $columns from " . self::WITH_ROWS . " where $condition");
+        return $this->db->select("select $columns from " . self::WITH_ROWS . " where $condition", ...$values);
     }
 
     private static function problem(?string $condition = null): string

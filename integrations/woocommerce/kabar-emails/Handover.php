@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace KabarEmails;
 
 use InvalidArgumentException;
-use LengthException;
 use Throwable;
 use WC_Email;
 use WC_Order;
@@ -24,13 +23,10 @@ final class Handover
         private readonly Changes $changes,
         private readonly Emails $emails,
         private readonly Notes $notes,
+        private readonly Flow $flow,
+        private readonly Choices $choices,
+        private readonly Outbox $outbox,
     ) {
-    }
-
-    /** What support searches for. */
-    public static function reference(WC_Order $order): string
-    {
-        return mb_substr((string) ($order->get_order_number() ?: $order->get_id()), 0, 100);
     }
 
     public function register(): void
@@ -52,7 +48,7 @@ final class Handover
             ?? throw new InvalidArgumentException(esc_html__('Enter a valid email address.', 'kabar-emails'));
         $key = '0/test/' . Change::newToken();
         $blocker = MailPlugins::blocker();
-        $row = $blocker ? 0 : $this->insert($key, ['kind' => 'wc-test', 'to' => $to], $message);
+        $row = $blocker ? 0 : $this->outbox->insert($key, 'test', $to, $message);
         $this->emails->add($key, 0, $title, $to, $blocker ? 'blocked' : 'kabar', $blocker, $row);
     }
 
@@ -85,6 +81,7 @@ final class Handover
 
     /**
      * Inserts before it records: a crash in between repeats the row, and Kabar ignores a repeated key.
+     * The first attempt chooses between Kabar and WordPress, because the switch may change before the second.
      *
      * @return string the state of its record, or `repeat`
      */
@@ -101,18 +98,30 @@ final class Handover
             $record('blocked', $blocker);
             return 'blocked';
         }
+        $reason = $this->flow->fallbackReason();
+        $earlier = $change ? $this->choices->propose($key, $reason) : null;
+        $reason = $earlier ?? $reason;
+        $rowKey = $token ? "$key/$token" : $key;
+        $row = $failure = null;
         try {
-            $row = $this->insert($token ? "$key/$token" : $key, $this->fields($email, $order, $to), $message);
+            $row = $reason ? null : $this->outbox->insert($rowKey, $this->name($email), $to, $message, $order);
         } catch (Throwable $failure) {
-            if ($record('sending', $failure->getMessage()) === 0) {
-                return 'repeat'; // another request has just recorded it
-            }
-            $state = $message->sendWithWordPress($to) ? 'sent' : 'failed';
-            $this->emails->setState($key, $state);
-            return $state;
+            $reason = $failure->getMessage();
         }
-        $record('kabar', row: $row);
-        return 'kabar';
+        // An earlier attempt may have left a row. If an older version made it, there is no choice to show that.
+        if (!$row && ($earlier === '' || doing_action(Sweep::HOOK))) {
+            $row = $this->outbox->find($rowKey, $order->get_id());
+        }
+        if ($row) {
+            $record('kabar', row: $row);
+            return 'kabar';
+        }
+        if ($record('sending', $reason) === 0) {
+            return 'repeat'; // another request has just recorded it
+        }
+        $state = $message->sendWithWordPress($to) ? 'sent' : 'failed';
+        $this->emails->setState($key, $state, needsNotice: $failure || $state === 'failed');
+        return $state;
     }
 
     /**
@@ -142,35 +151,5 @@ final class Handover
     private function title(WC_Email $email): string
     {
         return (string) ($email->get_title() ?: $email->id);
-    }
-
-    /** @return array<string, string> */
-    private function fields(WC_Email $email, WC_Order $order, string $to): array
-    {
-        $customer = $order->get_billing_email();
-        $isReal = $order->get_id() > 0; // WooCommerce's test email invents an order, whose number a real one may have
-        return array_filter([
-            'kind' => "wc-{$this->name($email)}",
-            'to' => $to,
-            'reference' => $isReal ? self::reference($order) : null,
-            'customerEmail' => $isReal && is_email($customer) && strcasecmp($customer, $to) ? $customer : null,
-        ]);
-    }
-
-    /**
-     * @param array<string, string> $fields
-     * @return int the row's id
-     */
-    private function insert(string $key, array $fields, Message $message): int
-    {
-        $fields += ['key' => "{$this->site->id()}/$key", 'message' => ['mime' => base64_encode($message->mime())]];
-        $payload = json_encode($fields, JSON_UNESCAPED_SLASHES | JSON_THROW_ON_ERROR);
-
-        // For a larger statement, the server closes the connection, which ends the shop's locks and transaction.
-        $packet = (int) $this->db->select('select @@max_allowed_packet as bytes')[0]->bytes;
-        if (strlen(addslashes($payload)) + 1024 > $packet) {
-            throw new LengthException(esc_html__("It exceeds the database's max_allowed_packet.", 'kabar-emails'));
-        }
-        return $this->db->insert("insert into kabar_outbox (type, payload) values ('email', %s)", $payload);
     }
 }

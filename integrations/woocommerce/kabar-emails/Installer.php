@@ -17,6 +17,7 @@ final class Installer
         private readonly Database $db,
         private readonly Site $site,
         private readonly Changes $changes,
+        private readonly References $references,
     ) {
         $this->schema = new Schema($db);
     }
@@ -31,6 +32,8 @@ final class Installer
             }
         }, 1);
         add_action('admin_init', fn () => wp_doing_ajax() || $this->db->attempt($this->schema->addOutcomeColumn(...)));
+        add_filter('wpmu_drop_tables', fn (array $tables, mixed $siteId): array
+            => [...$tables, ...Schema::tables($GLOBALS['wpdb']->get_blog_prefix($siteId))], 10, 2);
     }
 
     private function activate(mixed $networkWide): void
@@ -48,6 +51,7 @@ final class Installer
         $this->db->lock(Database::SITE_LOCK, 15);
         $installed = $this->db->attempt(function () use ($wasIdle): bool {
             $this->schema->install();
+            $this->site->isInstalled() || $this->references->keepThoseOfInterruptedOrders();
             $wasIdle && $this->changes->pauseDeferred();
             $this->site->markInstalled();
             return true;

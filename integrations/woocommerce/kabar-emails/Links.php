@@ -22,6 +22,11 @@ final class Links
         return Actions::isAllowed($command) ? $button : '';
     }
 
+    public static function bypass(): string
+    {
+        return self::button(__('Let WordPress send new emails', 'kabar-emails'), 'bypass');
+    }
+
     public static function hide(object $email): string
     {
         return self::button(__('Hide from notices', 'kabar-emails'), 'hide', $email->email_key);

@@ -18,6 +18,7 @@ final class MailPlugins
             is_callable($smtp) && $smtp() => 'WP Mail SMTP',
             // It loads this class only if it has replaced wp_mail. Otherwise it warns that it blocks nothing.
             class_exists('webaware\disable_emails\PHPMailerMock', false) => 'Disable Emails',
+            self::fluentSmtpBlocks() => 'FluentSMTP',
             default => '',
         };
     }
@@ -40,5 +41,14 @@ final class MailPlugins
             }
         }
         return array_values(array_unique($names));
+    }
+
+    /** Its setting blocks nothing if another plugin has replaced wp_mail first. */
+    private static function fluentSmtpBlocks(): bool
+    {
+        return defined('FLUENTMAIL_PLUGIN_FILE')
+            && (new ReflectionFunction('wp_mail'))->getFileName() === FLUENTMAIL_PLUGIN_FILE
+            && ((get_option('fluentmail-settings')['misc']['simulate_emails'] ?? '') === 'yes'
+                || (defined('FLUENTMAIL_SIMULATE_EMAILS') && FLUENTMAIL_SIMULATE_EMAILS));
     }
 }

@@ -6,7 +6,7 @@ namespace KabarEmails;
 
 defined('ABSPATH') || exit;
 
-/** Shows the problems on every admin page and in Site Health. */
+/** Shows the problems in Site Health and on the pages where the shop is run, to those who can act on them. */
 final class Notices
 {
     public function __construct(private readonly Site $site, private readonly Problems $problems)
@@ -15,19 +15,35 @@ final class Notices
 
     public function register(): void
     {
-        add_action('admin_notices', $this->show(...));
+        add_action('admin_notices', fn () => $this->isShopPage() && $this->show());
+        // WooCommerce > Home hides what is printed from the priority -9999 on, and every notice that is not inline.
+        add_action('admin_notices', fn () => $this->isHome() && $this->show('inline'), -10000);
         add_filter('site_status_tests', function (array $tests): array {
             $tests['direct']['kabar_emails'] = ['label' => 'Kabar', 'test' => $this->siteHealth(...)];
             return $tests;
         });
     }
 
-    private function show(): void
+    private function isShopPage(): bool
+    {
+        $screens = ['dashboard', 'plugins', 'erase-personal-data', 'edit-shop_order', 'shop_order'];
+        return in_array(get_current_screen()?->id, $screens, true)
+            || in_array($GLOBALS['plugin_page'] ?? '', [StatusPage::SLUG, 'wc-orders', 'wc-settings'], true);
+    }
+
+    private function isHome(): bool
+    {
+        // phpcs:ignore WordPress.Security -- it only compares the page's address
+        return ($GLOBALS['plugin_page'] ?? '') === 'wc-admin' && ($_GET['path'] ?? '/') === '/';
+    }
+
+    private function show(string $class = ''): void
     {
         $link = ($GLOBALS['plugin_page'] ?? '') === StatusPage::SLUG ? '' : $this->link();
-        foreach (current_user_can('manage_woocommerce') ? $this->problems->all() : [] as $problem) {
-            $level = $problem->isCritical() ? 'error' : 'warning';
-            printf('<div class="notice notice-%s">%s</div>', esc_attr($level), wp_kses_post($problem->html($link)));
+        $problems = current_user_can('manage_woocommerce') ? $this->problems->all() : [];
+        foreach (array_filter($problems, fn (Problem $problem): bool => $problem->concernsUser()) as $problem) {
+            $classes = trim(($problem->isOutage() ? 'notice-error' : 'notice-warning') . " $class");
+            printf('<div class="notice %s">%s</div>', esc_attr($classes), wp_kses_post($problem->html($link)));
         }
     }
 
@@ -35,7 +51,7 @@ final class Notices
     private function siteHealth(): array
     {
         $problems = $this->problems->all();
-        $isCritical = array_filter($problems, fn (Problem $problem): bool => $problem->isCritical());
+        $isCritical = array_filter($problems, fn (Problem $problem): bool => $problem->isOutage());
         return [
             'test' => 'kabar_emails',
             'label' => match (true) {

@@ -7,22 +7,43 @@ namespace KabarEmails;
 /** One notice: what it means for the customers, and what the owner should do. */
 final class Problem
 {
+    public const RETRY_COMMAND = 'kabar shop-outbox --retry-all';
+
     /**
      * @param string $detail plain text
      * @param list<string> $orders ids
      * @param string $item what its button confirms
+     * @param bool $offersBypass whether it shows the switch that lets WordPress send new emails
      */
     public function __construct(
         private readonly string $code,
         private readonly string $detail = '',
         private readonly array $orders = [],
         private readonly string $item = '',
+        private readonly bool $offersBypass = false,
     ) {
     }
 
-    public function isCritical(): bool
+    public static function bypassWarning(): string
     {
-        return !in_array($this->code, ['setup', 'old', 'blocked', 'paused', 'wordpress', 'disabled', 'erased'], true);
+        return __('If WordPress sends new emails, those that wait for Kabar will arrive after them.', 'kabar-emails');
+    }
+
+    public function isOutage(): bool
+    {
+        return in_array($this->code, ['waiting', 'stalled', 'outdated'], true);
+    }
+
+    /** Whether the current user can act on it. */
+    public function concernsUser(): bool
+    {
+        $forAdministrators = ['setup', 'confirm', 'install', 'tables', 'old', 'copy', 'bypassed', 'erased'];
+        return !in_array($this->code, $forAdministrators, true) || current_user_can('manage_options');
+    }
+
+    public function text(): string
+    {
+        return implode(' ', $this->sentences());
     }
 
     /** @param string $link HTML that follows the buttons */
@@ -39,7 +60,11 @@ final class Problem
             /* translators: %s: order numbers */
             $sentences[] = sprintf(esc_html(_n('Order: %s', 'Orders: %s', count($links), 'kabar-emails')), $list);
         }
-        $actions = trim("{$this->buttons()} $link");
+        $bypass = $this->offersBypass ? Links::bypass() : '';
+        if ($bypass) {
+            $sentences[] = '<br>' . esc_html(self::bypassWarning());
+        }
+        $actions = trim("$bypass{$this->buttons()} $link");
         return '<p>' . implode(' ', $sentences) . '</p>' . ($actions ? "<p>$actions</p>" : '');
     }
 
@@ -50,10 +75,19 @@ final class Problem
         $doctor = __('Ask the person who runs Kabar to run "kabar doctor".', 'kabar-emails');
         $log = __('The log "kabar" in WooCommerce > Status > Logs shows any error.', 'kabar-emails');
         $why = __("Each order's page shows why.", 'kabar-emails');
+        $retry = sprintf(
+            /* translators: %s: a shell command */
+            __('Do not resend the rejected emails: after the upgrade, "%s" sends them.', 'kabar-emails'),
+            self::RETRY_COMMAND,
+        );
         return match ($this->code) {
             'setup' => [
                 __('The setup is not finished.', 'kabar-emails'),
-                __('WordPress keeps sending your order emails until Kabar has delivered a test email.', 'kabar-emails'),
+                __('WordPress keeps sending your order emails until a test email has arrived.', 'kabar-emails'),
+            ],
+            'confirm' => [
+                __('The setup is not finished.', 'kabar-emails'),
+                __('Kabar has sent the test email. Confirm on the status page that it has arrived.', 'kabar-emails'),
             ],
             'install' => [
                 __('WordPress sends the order emails, without Kabar.', 'kabar-emails'),
@@ -80,16 +114,33 @@ final class Problem
                 __("None is lost: they wait in the shop's database until Kabar reads them.", 'kabar-emails'),
                 $doctor,
             ],
-            'delayed' => [
+            'stalled' => [
                 $stalled,
                 __('None is lost: Kabar has them, and sends them when the mail server accepts them.', 'kabar-emails'),
                 $doctor,
             ],
+            'delayed' => [
+                __('Some emails are delayed.', 'kabar-emails'),
+                __('A mailbox may be full. Kabar keeps trying, so do not resend them.', 'kabar-emails'),
+            ],
+            'bypassed' => [
+                __('WordPress sends the new order emails.', 'kabar-emails'),
+                __('Any that wait for Kabar will arrive after them. Switch back once Kabar works.', 'kabar-emails'),
+            ],
+            'outdated' => [
+                __('Kabar is too old for this plugin.', 'kabar-emails'),
+                __('Ask the person who runs Kabar to upgrade it to 0.6.0 or later.', 'kabar-emails'),
+                $retry,
+                __('WordPress sends new emails until a new test from the status page has arrived.', 'kabar-emails'),
+            ],
+            'retry' => [__('Some emails are still unsent, because Kabar was too old.', 'kabar-emails'), $retry],
             'undelivered' => [
                 __('Some emails were not delivered, or may not have been.', 'kabar-emails'),
-                $why,
-                __("Resend them on Kabar's support page, or from the order if Kabar rejected them.", 'kabar-emails'),
-                __('If an address is wrong, also correct it in the order.', 'kabar-emails'),
+                __("Each order's page shows why, and what to do.", 'kabar-emails'),
+            ],
+            'dropped' => [
+                __('Some emails were dropped, because a plugin was set to block all emails.', 'kabar-emails'),
+                __('They will not be sent. Check whether the customers still need them.', 'kabar-emails'),
             ],
             'sweep' => [
                 __('Some emails were interrupted, and are still unsent.', 'kabar-emails'),
@@ -112,7 +163,7 @@ final class Problem
                 __("Check each order's notes.", 'kabar-emails'),
             ],
             'unsent' => [
-                __('Some emails could not be handed to Kabar, and WordPress may not have sent them.', 'kabar-emails'),
+                __('Some emails were not handed to Kabar, and WordPress may not have sent them.', 'kabar-emails'),
                 $why,
             ],
             'wordpress' => [__('Some emails did not go through Kabar.', 'kabar-emails'), $why],
@@ -133,9 +184,10 @@ final class Problem
         return match ($this->code) {
             'copy' => $button(__('This is a copy', 'kabar-emails'))
                 . ' ' . Links::button(__('This is the live shop', 'kabar-emails'), 'live'),
-            'undelivered', 'expired', 'refunds', 'paused', 'unsent' =>
+            'undelivered', 'expired', 'refunds', 'paused', 'unsent', 'dropped' =>
                 $button(__('I have checked them', 'kabar-emails')),
-            'wordpress' => $button(__('Dismiss', 'kabar-emails')),
+            'bypassed' => Links::button(__('Switch back to Kabar', 'kabar-emails'), 'resume'),
+            'wordpress', 'delayed' => $button(__('Dismiss', 'kabar-emails')),
             'disabled' => $button(__('They are disabled on purpose', 'kabar-emails')),
             'erased' => $button(__('The command has been run', 'kabar-emails')),
             default => '',

@@ -33,6 +33,7 @@ final class Problems
         private readonly Site $site,
         private readonly Emails $emails,
         private readonly Erasure $erasure,
+        private readonly Flow $flow,
     ) {
     }
 
@@ -57,7 +58,7 @@ final class Problems
         $finish = "update {prefix}kabar_changes set state = 'done', pending = '[]' where $named and ";
         match ($code) {
             'expired', 'refunds', 'paused' => $this->db->execute($finish . self::CHANGES[$code]),
-            'undelivered', 'unsent' => $this->emails->hideAll($code, $named),
+            'undelivered', 'unsent', 'delayed', 'dropped' => $this->emails->hideAll($code, $named),
             'wordpress' => $this->emails->hideAll($code),
             'disabled' => update_option(self::ON_PURPOSE, array_values($this->disabled())),
             default => null,
@@ -78,13 +79,23 @@ final class Problems
             $orders[$code] = array_column($this->db->select($sql), 'order_id');
         }
         $problems = [];
+        if ($outage = $this->flow->outage(Emails::LATE_SECONDS)) {
+            $offersBypass = !$this->flow->fallbackReason();
+            $problems[] = new Problem($outage[0], orders: $orders['delayed'], offersBypass: $offersBypass);
+            unset($orders['delayed']);
+        }
+        if ($this->flow->tooOldAt()) {
+            $problems[] = new Problem('outdated', orders: $orders['retry']);
+            unset($orders['retry']);
+        }
         foreach (array_filter($orders) as $code => $ids) {
             $problems[] = new Problem($code, orders: $ids, item: implode(',', array_slice($ids, 0, self::MAX_ORDERS)));
         }
         $disabled = array_diff($this->disabled(), get_option(self::ON_PURPOSE, []));
         $titles = $disabled ? array_column(WC()->mailer()->get_emails(), 'title', 'id') + $disabled : [];
         return [...$problems, ...array_filter([
-            $this->site->awaitsTest() ? new Problem('setup') : null,
+            $this->site->awaitsTest() ? new Problem($this->flow->testedAt() ? 'confirm' : 'setup') : null,
+            $this->flow->isBypassed() ? new Problem('bypassed') : null,
             $this->site->hasOldPlugin() ? new Problem('old') : null,
             MailPlugins::blocker() ? new Problem('blocked', MailPlugins::blocker()) : null,
             $disabled ? new Problem('disabled', implode(', ', array_intersect_key($titles, $disabled))) : null,

@@ -7,10 +7,16 @@ namespace KabarEmails;
 /** Creates the tables, and alters those of older versions in a way that lets these versions still use them. */
 final class Schema
 {
-    public const VERSION = 2;
+    public const VERSION = 3;
 
     public function __construct(private readonly Database $db)
     {
+    }
+
+    /** @return list<string> the tables of one site */
+    public static function tables(string $prefix): array
+    {
+        return ["{$prefix}kabar_changes", "{$prefix}kabar_tokens", "{$prefix}kabar_emails", "{$prefix}kabar_choices"];
     }
 
     public function install(): void
@@ -45,6 +51,10 @@ final class Schema
             unseen     boolean not null default false, -- whether a notice may show it
             created_at bigint not null,
             index (order_id), index (unseen)) engine = InnoDB default character set utf8mb4");
+        $this->db->execute("create table if not exists {prefix}kabar_choices (
+            name   varchar(190) not null primary key, -- the key of an email, or ORDER/prefix
+            choice text not null -- why WordPress sends that email, if it does; or the prefix of the reference
+            ) engine = InnoDB default character set utf8mb4");
 
         $this->alterUnlessItHas('{prefix}kabar_changes', 'token', "
             add column token varchar(16) not null default '',

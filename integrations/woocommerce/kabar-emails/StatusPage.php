@@ -19,6 +19,7 @@ final class StatusPage
         private readonly Database $db,
         private readonly Site $site,
         private readonly Emails $emails,
+        private readonly Flow $flow,
     ) {
     }
 
@@ -65,6 +66,7 @@ final class StatusPage
                 $this->showConnection();
                 $this->showTest();
                 $this->showSupport();
+                $this->site->usesKabar() && $this->showOutages();
             } else {
                 $this->text(__('An administrator can connect and test Kabar on this page.', 'kabar-emails'));
             }
@@ -76,7 +78,8 @@ final class StatusPage
     {
         printf('<p><strong>%s</strong></p>', esc_html(match (true) {
             MailPlugins::blocker() !== '' => __('Another plugin blocks all order emails.', 'kabar-emails'),
-            $this->site->usesKabar() => __('Order emails are handed to Kabar.', 'kabar-emails'),
+            $this->site->usesKabar() && !$this->flow->fallbackReason() =>
+                __('Order emails are handed to Kabar.', 'kabar-emails'),
             default => __('WordPress sends the order emails, without Kabar.', 'kabar-emails'),
         }));
         if ($this->site->isConfirmedCopy()) {
@@ -104,7 +107,7 @@ final class StatusPage
         // These include hidden emails, and the rows of older plugins and of a network's other sites.
         $rows = $this->db->select("select sum(status = 'waiting') as waiting, sum(status = 'failed') as failed
             from kabar_outbox where status in ('waiting', 'failed')")[0];
-        if ($rows->waiting || $rows->failed) {
+        if (($rows->waiting || $rows->failed) && $this->maySeeDatabase()) {
             /* translators: 1, 2: numbers of rows */
             $text = __('Rows in the outbox: %1$d waiting, %2$d rejected. See "kabar shop-outbox".', 'kabar-emails');
             $this->text(sprintf($text, $rows->waiting, $rows->failed));
@@ -126,7 +129,7 @@ final class StatusPage
                 wp_kses_post(Links::order($email->order_id)),
                 esc_html($email->title),
                 esc_html((string) $email->recipient),
-                esc_html(EmailText::state($email)),
+                esc_html(EmailText::state($email) . ' ' . EmailText::nextStep($email)),
                 wp_kses_post(Links::hide($email)),
             );
         }
@@ -135,29 +138,15 @@ final class StatusPage
 
     private function showConnection(): void
     {
-        [$host, $port, , $isIpv6] = $GLOBALS['wpdb']->parse_db_host(DB_HOST) ?: [DB_HOST, null, null, false];
-        $isLocal = in_array($host, ['', 'localhost', '127.0.0.1', '::1'], true);
-        $server = ($isLocal ? 'host.docker.internal' : ($isIpv6 ? "[$host]" : $host)) . ':' . ($port ?: 3306);
-        $database = '`' . str_replace('`', '``', DB_NAME) . '`';
-
         printf('<h2>%s</h2>', esc_html__('Connect Kabar', 'kabar-emails'));
         echo $this->site->awaitsTest() ? '<details open>' : '<details>';
         printf('<summary>%s</summary><ol>', esc_html__('Statements and settings to copy', 'kabar-emails'));
-        $this->step([
-            __("Run this as the database's administrator.", 'kabar-emails'),
-            __('Replace change-me with a new password, here and below.', 'kabar-emails'),
-        ], [
-            "create user 'kabar'@'%' identified by 'change-me';",
-            "grant select, insert, update, delete on $database.kabar_outbox to 'kabar'@'%';",
-        ]);
-        $this->step([
-            __("Add this to Kabar's order-service.env.", 'kabar-emails'),
-            __('Change the host if Kabar reaches the database by another name.', 'kabar-emails'),
-        ], [
-            "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://$server/" . DB_NAME,
-            'ORDERS_SHOP_OUTBOX_USERNAME=kabar',
-            'ORDERS_SHOP_OUTBOX_PASSWORD=change-me',
-        ]);
+        if ($this->maySeeDatabase()) {
+            $this->showDatabaseSteps();
+        } else {
+            $ask = __("Ask the network's administrator to connect Kabar to the database.", 'kabar-emails');
+            printf('<li>%s</li>', esc_html($ask));
+        }
         $this->step([
             __('Add this to notification-service.env.', 'kabar-emails'),
             __('The first line keeps your From address; omit it unless your provider may use it.', 'kabar-emails'),
@@ -177,11 +166,41 @@ final class StatusPage
         echo '</ol></details>';
     }
 
+    /** The sites of a network share the database and its outbox. */
+    private function maySeeDatabase(): bool
+    {
+        return !is_multisite() || current_user_can('manage_network_options');
+    }
+
+    private function showDatabaseSteps(): void
+    {
+        [$host, $port, , $isIpv6] = $GLOBALS['wpdb']->parse_db_host(DB_HOST) ?: [DB_HOST, null, null, false];
+        $isLocal = in_array($host, ['', 'localhost', '127.0.0.1', '::1'], true);
+        $server = ($isLocal ? 'host.docker.internal' : ($isIpv6 ? "[$host]" : $host)) . ':' . ($port ?: 3306);
+        $database = '`' . str_replace('`', '``', DB_NAME) . '`';
+
+        $this->step([
+            __("Run this as the database's administrator.", 'kabar-emails'),
+            __('Replace change-me with a new password, here and below.', 'kabar-emails'),
+        ], [
+            "create user 'kabar'@'%' identified by 'change-me';",
+            "grant select, insert, update, delete on $database.kabar_outbox to 'kabar'@'%';",
+        ]);
+        $this->step([
+            __("Add this to Kabar's order-service.env.", 'kabar-emails'),
+            __('Change the host if Kabar reaches the database by another name.', 'kabar-emails'),
+        ], [
+            "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://$server/" . DB_NAME,
+            'ORDERS_SHOP_OUTBOX_USERNAME=kabar',
+            'ORDERS_SHOP_OUTBOX_PASSWORD=change-me',
+        ]);
+    }
+
     private function showTest(): void
     {
         printf('<h2>%s</h2>', esc_html__('Test email', 'kabar-emails'));
         if ($this->site->awaitsTest()) {
-            $this->text(__('Kabar takes over the order emails as soon as it has delivered this test.', 'kabar-emails'));
+            $this->text(__('Kabar takes over once you confirm that this test has arrived.', 'kabar-emails'));
         }
         $to = $this->test?->recipient ?: wp_get_current_user()->user_email;
         $this->form('test', 'email', __('Recipient', 'kabar-emails'), $to, __('Send a test email', 'kabar-emails'));
@@ -193,7 +212,24 @@ final class StatusPage
         if ($this->isTesting()) {
             $this->text(__('If this takes over 30 seconds, run "kabar doctor" and reload this page.', 'kabar-emails'));
         } elseif ($this->test?->delivery === 'rejected') {
-            $this->text(__('Check the address, and that Kabar has version 0.6.0 or later.', 'kabar-emails'));
+            $this->text(__('Check the address.', 'kabar-emails'));
+        } elseif ($this->site->awaitsTest() && $this->test?->delivery === 'sent') {
+            /* translators: %s: an email address */
+            $this->text(sprintf(__('Look for it in the mailbox of %s.', 'kabar-emails'), $to));
+            $this->text(__("If it went to another address, remove Kabar's email.redirect-to.", 'kabar-emails'));
+            echo wp_kses_post(Links::button(__('The test has arrived at this address', 'kabar-emails'), 'arrived'));
+        }
+    }
+
+    private function showOutages(): void
+    {
+        printf('<h2>%s</h2>', esc_html__('Outages', 'kabar-emails'));
+        /* translators: %s: an email address */
+        $text = __('WordPress mails %s when an outage has lasted for 15 minutes, and when it ends.', 'kabar-emails');
+        $this->text(sprintf($text, get_option('admin_email')));
+        if (!$this->flow->fallbackReason()) {
+            $this->text(Problem::bypassWarning());
+            echo wp_kses_post(Links::bypass());
         }
     }
 

@@ -41,6 +41,20 @@ final class Sweep
         register_deactivation_hook($file, fn () => wp_clear_scheduled_hook(self::HOOK));
     }
 
+    /** Whether emails of this order are still to be written, by a running request, a deferred job or the sweep. */
+    public function hasPendingEmails(WC_Order $order): bool
+    {
+        $follows = fn (Change $it): bool => $it->pending && !$it->blocker && !$this->skips($it, $order)
+            && match ($it->state) {
+                'stored' => true,
+                'saving', 'refunding' => $it->refundId
+                    ? $this->isConfirmed(wc_get_order($it->refundId), $it->state === 'refunding')
+                    : $order->has_status($it->to),
+                default => false,
+            };
+        return !MailPlugins::blocker() && array_filter($this->changes->of($order->get_id()), $follows);
+    }
+
     private function run(): void
     {
         if (!did_action('woocommerce_init') || !$this->site->usesKabar()) {
@@ -69,12 +83,7 @@ final class Sweep
     {
         $order = wc_get_order($change->orderId);
         $refund = $change->refundId ? wc_get_order($change->refundId) : null;
-        // WooCommerce deletes a refund that was declined.
-        if (!$order instanceof WC_Order || $order->has_status('trash') || $refund === false) {
-            $this->changes->finishEarly($change);
-            return;
-        }
-        if (!$refund && $order->has_status(self::CALLED_OFF) && !in_array($change->to, self::CALLED_OFF, true)) {
+        if (!$order instanceof WC_Order || $this->skips($change, $order)) {
             $this->changes->finishEarly($change);
             return;
         }
@@ -93,6 +102,13 @@ final class Sweep
             }
         });
         $this->changes->finishEarly($change);
+    }
+
+    private function skips(Change $change, WC_Order $order): bool
+    {
+        return $order->has_status('trash') || ($change->refundId
+            ? !wc_get_order($change->refundId) // WooCommerce deletes a refund that was declined
+            : $order->has_status(self::CALLED_OFF) && !in_array($change->to, self::CALLED_OFF, true));
     }
 
     /** WooCommerce saves a refund's total last, then calls the gateway, and then marks the payment as refunded. */

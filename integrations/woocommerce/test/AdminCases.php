@@ -30,7 +30,8 @@ final class AdminCases extends CaseSet
         $this->step('note');
         $this->sql("update {prefix}rows set status = 'done', outcome = concat('attention ', uuid(), ' REJECTED')");
         $this->expectTexts(['were not delivered', "#{$this->orderId()}<"], $this->notices());
-        $this->expectText('the mail server rejected the address', $this->orderPage());
+        $this->expectNoText('notice-error', $this->notices());
+        $this->expectTexts(['address may not exist', 'resend the email on the support page'], $this->orderPage());
         $this->expectText('customer0@example.com', $this->statusPage());
         $this->sql("update {prefix}rows set outcome = concat('sent ', uuid())");
         $this->expect('', $this->notices());
@@ -51,7 +52,7 @@ final class AdminCases extends CaseSet
         $this->sql("update {prefix}rows set outcome = 'sent id', created_at = created_at + interval 8 day");
         $this->sql('delete from {prefix}rows where id > 2');
         $page = $this->orderPage();
-        $this->expectTexts(['it bounced', 'rejected the address', 'may have been sent', 'outcome is unknown'], $page);
+        $this->expectTexts(['it bounced', 'server rejected it', 'may have been sent', 'outcome is unknown'], $page);
         $this->expect([1, 4], [substr_count($page, 'Sent by Kabar.'), substr_count($page, 'Hide from notices')]);
         $this->press('undelivered');
         $this->expect('', $this->notices());
@@ -100,6 +101,81 @@ final class AdminCases extends CaseSet
         $on = fn (): bool => update_option('active_plugins', [$plugin, ...get_option('active_plugins')]);
         $off = fn () => deactivate_plugins($plugin);
         $this->expectBlocking('Disable Emails', fn () => $this->request($on), fn () => $this->page($off));
+    }
+
+    protected function checkFluentSmtpBlocksOnlyWhileSendingIsDisabled(): void
+    {
+        $this->request(fn () => Installation::activate('fluent-smtp/fluent-smtp.php'));
+        $set = fn (string $on): mixed => $this->request(
+            fn () => (new \FluentMail\App\Models\Settings())->updateMiscSettings(['simulate_emails' => $on]),
+        );
+        $this->expectBlocking('FluentSMTP', fn () => $set('yes'), fn () => $set('no'));
+        $this->step('note', constants: ['FLUENTMAIL_SIMULATE_EMAILS' => true]);
+        $this->expect(['customer_note'], $this->rows());
+    }
+
+    protected function checkACrashedOrderSaysThatItsEmailsFollow(): void
+    {
+        $this->crashBeforeTheFirstRow('card', 'pay');
+        $this->expectText('emails follow', $page = $this->orderPage());
+        $this->expectNoText('No email is recorded', $page);
+        $this->step('cancelled'); // the sweep now skips them
+        $this->expectNoText('emails follow', $this->orderPage());
+    }
+
+    protected function checkNoticesAppearOnlyWhereSomeoneCanAct(): void
+    {
+        $this->step('note', 'reopened');
+        $this->sql("update {prefix}rows set status = 'failed'");
+        $this->request(self::erase(...));
+        $this->expect('', $this->notices(fn () => set_current_screen('upload')));
+        $this->expectText('notice-warning inline', $this->notices(function (): void {
+            set_current_screen('woocommerce_page_wc-admin');
+            $GLOBALS['plugin_page'] = 'wc-admin';
+        }));
+        $forManager = $this->notices(fn () => wp_get_current_user()->set_role('shop_manager'));
+        $this->expectText('were not delivered', $forManager);
+        $this->expectNoText('kabar erase', $forManager);
+    }
+
+    protected function checkTheExportAndThePrivacyText(): void
+    {
+        $this->step('pay');
+        $this->step('note', 'reopened');
+        $exporters = fn (): array => apply_filters('wp_privacy_personal_data_exporters', []);
+        $export = $this->request(fn (): array => $exporters()['kabar-emails']['callback']('Customer0@example.com', 1));
+        $recipients = array_map(fn (array $item): string => $item['data'][2]['value'], $export['data']);
+        $this->expect([array_fill(0, 2, 'customer0@example.com'), true], [$recipients, $export['done']]);
+        $this->expectText('Our delivery service', $this->page(function (): void {
+            add_filter('wp_doing_ajax', '__return_true'); // otherwise other plugins redirect to their setup
+            do_action('admin_init');
+            echo json_encode(\WP_Privacy_Policy_Content::get_suggested_policy_text());
+        }));
+    }
+
+    protected function checkUninstallingLosesNoEmail(): void
+    {
+        $this->step('note');
+        $this->crashAfterTheFirstRow('card', 'pay');
+        $this->uninstall();
+        $this->expect([null], $this->sql('select recipient from {prefix}kabar_emails'));
+        $this->request(fn () => Installation::activate(Installation::PLUGIN));
+        $this->request(Story::sweep(...));
+        $this->uninstall();
+        $this->expect(1 + count(self::PAID), count($this->keys()));
+        $this->expect([], $this->sql("show tables like '{prefix}kabar%'"));
+        $this->expect([], $this->sql("select option_name from {prefix}options
+            where option_name like 'kabar%' or option_value like '%kabar_emails_sweep%'"));
+    }
+
+    protected function checkTheTranslationTemplateHasEveryText(): void
+    {
+        $folder = dirname(__DIR__) . '/kabar-emails';
+        $code = implode(array_map(file_get_contents(...), glob("$folder/*.php")));
+        preg_match_all('/(?:__|\b_n)\(([\'"])(.+?)\1, \'/', $code, $used);
+        preg_match_all('/^msgid "(.+)"$/m', file_get_contents("$folder/languages/kabar-emails.pot"), $listed);
+        $listed = array_map(stripslashes(...), $listed[1]);
+        $this->expect([[], []], [array_diff($used[2], $listed), array_diff($listed, $used[2])]);
     }
 
     protected function checkPreWpMailIsNamedAndNeverRun(): void
@@ -195,6 +271,7 @@ final class AdminCases extends CaseSet
         $this->crashBeforeTheFirstRow('card', 'pay');
         $block();
         $this->request(Story::sweep(...));
+        $this->expectTexts(['were dropped', "#{$this->orderId()}<"], $this->notices());
         $this->step('note');
         $this->expectText("<code>$name</code>", $this->notices());
         $this->expect('killed', $this->request(function (): void {
@@ -205,13 +282,8 @@ final class AdminCases extends CaseSet
         $this->request(Story::sweep(...));
         $this->expect([[], [], []], [$this->rows(), $this->mailbox(), $this->notes()]);
         $this->expect(5 + 1 + 2, substr_count($this->orderPage(), "Not sent: $name"));
+        $this->press('dropped');
         $this->step('note');
         $this->expect([['customer_note'], ''], [$this->rows(), $this->notices()]);
-    }
-
-    /** @param list<string> $parts */
-    private function expectTexts(array $parts, string $text): void
-    {
-        array_map(fn (string $part) => $this->expectText($part, $text), $parts);
     }
 }

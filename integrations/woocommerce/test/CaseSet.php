@@ -85,6 +85,15 @@ abstract class CaseSet
         }));
     }
 
+    /** Leaves a row without a record. */
+    protected function crashAfterTheFirstRow(string $story, string $step): void
+    {
+        $this->expect('killed', $this->request(function () use ($story, $step): void {
+            Request::dieAtWrite(1, 'insert ignore into \w+kabar_emails');
+            Story::step($step, self::order($story));
+        }));
+    }
+
     /** Kills PHP before any action of a change has run, and then sweeps. */
     protected function crashOnceStored(string $story, string $step, int $change): void
     {
@@ -100,11 +109,17 @@ abstract class CaseSet
     protected function request(callable $work, array $constants = []): mixed
     {
         return $this->site->request(function () use ($work): mixed {
-            $table = str_replace('{prefix}', $GLOBALS['wpdb']->prefix, static::OUTBOX);
+            $table = str_replace('{prefix}', $GLOBALS['wpdb']->base_prefix, static::OUTBOX);
             add_filter('query', fn (string $sql): string => str_replace(' kabar_outbox ', " $table ", $sql), 1);
             add_filter('woocommerce_email_from_name', fn (): string => $this->sender);
             return $work();
         }, $constants);
+    }
+
+    protected function uninstall(): void
+    {
+        $this->page(fn () => deactivate_plugins(Installation::PLUGIN));
+        $this->page(fn () => uninstall_plugin(Installation::PLUGIN));
     }
 
     /** @return list<string> the first column */
@@ -156,10 +171,14 @@ abstract class CaseSet
         });
     }
 
-    protected function notices(): string
+    protected function notices(?callable $before = null): string
     {
-        $all = $this->page(fn () => do_action('admin_notices'));
-        return implode(preg_match_all('~Kabar Emails:.*?</div>~s', $all, $notices) ? $notices[0] : []);
+        $all = $this->page(function () use ($before): void {
+            $before && $before();
+            do_action('admin_notices');
+        });
+        preg_match_all('~<div[^>]*><p><strong>Kabar Emails:.*?</div>~s', $all, $notices);
+        return implode($notices[0]);
     }
 
     protected function orderPage(): string
@@ -169,7 +188,7 @@ abstract class CaseSet
             $order = self::order('card');
             $shown = $this->site->storage === 'hpos' ? $order : get_post($order->get_id());
             do_action('add_meta_boxes', get_current_screen()->id, $shown);
-            $GLOBALS['wp_meta_boxes'][get_current_screen()->id]['side']['default']['kabar-emails']['callback']($shown);
+            $GLOBALS['wp_meta_boxes'][get_current_screen()->id]['side']['high']['kabar-emails']['callback']($shown);
         }, ['KABAR_SUPPORT_URL' => 'https://kabar.test']);
     }
 
@@ -206,6 +225,17 @@ abstract class CaseSet
             $show();
             return ob_get_clean();
         }, $constants + ['WP_ADMIN' => true]);
+    }
+
+    /** @param list<string> $parts */
+    protected function expectTexts(array $parts, string $text): void
+    {
+        array_map(fn (string $part) => $this->expectText($part, $text), $parts);
+    }
+
+    protected function expectNoText(string $part, string $text): void
+    {
+        $this->expect("no $part", str_contains($text, $part) ? $text : "no $part");
     }
 
     protected function expectText(string $part, string $text): void

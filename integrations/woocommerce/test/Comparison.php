@@ -59,14 +59,14 @@ final class Comparison
     private function awaitKabar(string $sender): void
     {
         $sql = "select count(distinct json_extract(payload, '$.key')) as emails, sum(status = 'waiting') as waiting,
-            max(coalesce(error, warnings)) as complaint from kabar_outbox
+            sum(outcome is null) as unsent, max(coalesce(error, warnings)) as complaint from kabar_outbox
             where instr(from_base64(json_value(payload, '$.message.mime')), '$sender')";
         for ($deadline = time() + self::TIMEOUT; time() < $deadline; sleep(2)) {
             $rows = $this->site->database(fn (\wpdb $db): object => $db->get_row($sql));
             if (!$rows->waiting && $rows->complaint) {
                 throw new RuntimeException("Kabar complains about a row: $rows->complaint");
             }
-            if (!$rows->waiting && $this->site->mailpit->count($sender) >= $rows->emails) {
+            if (!$rows->waiting && !$rows->unsent && $this->site->mailpit->count($sender) >= $rows->emails) {
                 return;
             }
         }

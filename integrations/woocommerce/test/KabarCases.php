@@ -13,7 +13,7 @@ final class KabarCases extends CaseSet
 
     private const ROWS = 'kabar_outbox o join {prefix}kabar_emails e on e.outbox_id = o.id';
 
-    protected function checkWordPressSendsUntilKabarHasDeliveredTheTest(): void
+    protected function checkWordPressSendsUntilTheOwnerConfirmsTheTest(): void
     {
         $this->sql("delete from {prefix}options where option_name = 'kabar_emails_site'");
         $this->press('test', $this->statusPage(), 'jo..hn@example.com');
@@ -25,6 +25,10 @@ final class KabarCases extends CaseSet
         $this->press('test', $this->statusPage(), 'owner@example.com');
         $this->awaitKabar();
         $this->request(Story::sweep(...));
+        $this->step('note');
+        $this->expect(2, count(array_keys(array_column($this->mailbox(), 'byKabar'), false, true)));
+        $this->expectText('Confirm on the status page', $this->notices());
+        $this->press('arrived', $this->statusPage());
         $this->step('note');
         $this->awaitKabar();
         $this->expectText('Sent by Kabar.', $this->orderPage());

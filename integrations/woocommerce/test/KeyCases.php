@@ -29,7 +29,7 @@ final class KeyCases extends CaseSet
             ['id' => $id, 'secret' => $secret] = get_option('kabar_emails_site');
             update_option('kabar_emails_site', compact('id', 'secret'));
         });
-        $this->sql('drop table {prefix}kabar_tokens');
+        $this->sql('drop table {prefix}kabar_tokens, {prefix}kabar_choices');
         $this->sql('alter table {prefix}kabar_changes drop token, drop blocker, drop late_jobs');
         $this->sql('alter table {prefix}kabar_emails drop recipient, drop delivery, drop has_row,
             modify email_key varchar(190) character set ascii not null');

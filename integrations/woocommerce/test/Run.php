@@ -105,7 +105,21 @@ final class Run
         $this->site->saveResult($this->name, $result + ['sender' => $this->sender]);
         $left = $result['left'] ?? [];
         echo "{$this->site->storage} $this->name: ", json_encode(array_filter($result['faults']) + $left), "\n";
-        return !array_diff_key($left, ['changes unconfirmed' => true]);
+        $byWordPress = $this->turnsSwitch() ? ['emails sent', 'emails sending'] : [];
+        return !array_diff(array_keys($left), ['changes unconfirmed', ...$byWordPress]);
+    }
+
+    private function turnsSwitch(): bool
+    {
+        return str_starts_with($this->name, 'switch');
+    }
+
+    private function turnSwitch(): void
+    {
+        if ($this->turnsSwitch()) {
+            $on = $this->random->getInt(0, 1);
+            Request::run(fn (): bool => update_option('kabar_emails_bypass', $on, false));
+        }
     }
 
     /** @param int $writes how many the step makes, or 0 if it must not be disturbed */
@@ -123,6 +137,7 @@ final class Run
         $requests = array_map($start, $barrier, $twice ? [$dieAt, 0] : [$dieAt]);
         $this->faults['paid twice'] += (int) $twice;
         $this->faults['killed'] += count(array_filter(array_map(fn (Request $it): mixed => $it->result(), $requests)));
+        $this->turnSwitch();
     }
 
     private function sweep(): void
@@ -132,6 +147,7 @@ final class Run
             Request::dieAtWrite($dieAt);
             Story::sweep();
         }));
+        $this->turnSwitch();
     }
 
     /** Adds a header that names the step, and the key of Story::state whose change causes the email. */

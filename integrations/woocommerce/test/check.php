@@ -12,7 +12,10 @@ spl_autoload_register(function (string $class): void {
     }
 });
 
-$all = ['prepare', 'alone', 'plugin', 'faults', 'control', 'cases', 'keys', 'admin', 'kabar', 'compare'];
+$all = [
+    'prepare', 'alone', 'plugin', 'faults', 'switch', 'control',
+    'cases', 'keys', 'admin', 'outage', 'network', 'kabar', 'compare',
+];
 [$folder, $storage, $stages] = [$argv[1] ?? '', $argv[2] ?? '', array_slice($argv, 3) ?: $all];
 if (!is_file("$folder/wp-config.php") || !in_array($storage, ['hpos', 'posts'], true) || array_diff($stages, $all)) {
     fwrite(STDERR, 'Usage: php check.php WORDPRESS_FOLDER hpos|posts [' . implode('] [', $all) . "]\n");
@@ -27,10 +30,12 @@ foreach ($stages as $stage) {
     $passed = match ($stage) {
         'prepare' => Shop::prepare($site),
         'alone', 'plugin' => (new Run($site, $stage))->withoutFaults(),
-        'faults', 'control' => (new Run($site, "$stage-$seed"))->withFaults($seed),
+        'faults', 'switch', 'control' => (new Run($site, "$stage-$seed"))->withFaults($seed),
         'cases' => (new Cases($site))->run(),
         'keys' => (new KeyCases($site))->run(),
         'admin' => (new AdminCases($site))->run(),
+        'outage' => (new OutageCases($site))->run(),
+        'network' => (new NetworkCases($site))->run(),
         'kabar' => (new KabarCases($site))->run(),
         'compare' => (new Comparison($site))->run(),
     } && $passed;

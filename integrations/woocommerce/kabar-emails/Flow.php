@@ -1,0 +1,105 @@
+<?php
+
+declare(strict_types=1);
+
+namespace KabarEmails;
+
+/** Concludes from the emails' records whether Kabar delivers, and whether WordPress must send in its place. */
+final class Flow
+{
+    /** The owner's switch. */
+    private const BYPASS = 'kabar_emails_bypass';
+
+    /** The time of the last email that Kabar rejected for its version, until a later test is sent. */
+    private const TOO_OLD_AT = 'kabar_emails_too_old_at';
+
+    /** A bounce also shows that emails go out. Without the column `outcome`, a row that Kabar has read must suffice. */
+    private const WENT_OUT = "has_row = true and delivery in ('sent', 'failed', '')";
+
+    public function __construct(private readonly Database $db)
+    {
+    }
+
+    /**
+     * An outage is a delay after which no email has gone out. If Kabar has read the emails and they have only one
+     * recipient, the likelier cause is that mailbox.
+     *
+     * @return ?array{string, int} the code of its notice, and the time of its first email
+     */
+    public function outage(int $minSeconds): ?array
+    {
+        $late = "has_row = true and delivery in ('waiting', 'accepted') and unseen = true and order_id > 0
+            and created_at < unix_timestamp() - $minSeconds";
+        if (!$this->latest($late)) {
+            return null;
+        }
+        // Emails of the same second count as later ones, unless Kabar stopped reading among them.
+        $stuck = $this->db->select("select min(created_at) as since, sum(delivery = 'waiting') as unread,
+                count(distinct lower(recipient)) as recipients
+            from {prefix}kabar_emails
+            where $late and created_at + (delivery = 'waiting') > %d", $this->latest(self::WENT_OUT))[0];
+        return match (true) {
+            $stuck->unread > 0 => ['waiting', (int) $stuck->since],
+            $stuck->recipients > 1 => ['stalled', (int) $stuck->since],
+            default => null,
+        };
+    }
+
+    public function hasDeliveredSince(int $time): bool
+    {
+        return $this->latest(self::WENT_OUT) >= $time;
+    }
+
+    /** @return int the time of the last test that Kabar has sent, or 0 */
+    public function testedAt(): int
+    {
+        return $this->latest("order_id = 0 and delivery = 'sent'");
+    }
+
+    /** @return int 0 unless Kabar is too old for this plugin */
+    public function tooOldAt(): int
+    {
+        return (int) get_option(self::TOO_OLD_AT);
+    }
+
+    /** Stores its result, because a retry or a dismissal removes the rejected rows. */
+    public function checkVersion(): void
+    {
+        $rejectedAt = $this->latest("has_row = true and delivery = '" . Emails::TOO_OLD . "'");
+        if ($rejectedAt > $this->tooOldAt() && !$this->hasDeliveredSince($rejectedAt)) {
+            update_option(self::TOO_OLD_AT, $rejectedAt, false);
+        }
+        if ($this->tooOldAt() && $this->testedAt() >= $this->tooOldAt()) {
+            delete_option(self::TOO_OLD_AT);
+        }
+    }
+
+    public function isBypassed(): bool
+    {
+        return (bool) get_option(self::BYPASS);
+    }
+
+    public function bypass(bool $on): void
+    {
+        update_option(self::BYPASS, (int) $on, false);
+    }
+
+    /** @return string why WordPress sends new emails, or '' if Kabar does */
+    public function fallbackReason(): string
+    {
+        // WP-Cron records a rejection up to a minute later, and each email until then would wait for the upgrade.
+        $justRejected = fn (): array => $this->db->select('select 1 from ' . Emails::WITH_ROWS
+            . " where e.has_row = true and e.delivery = 'waiting' and " . Emails::ROW_TOO_NEW . ' limit 1');
+        return match (true) {
+            $this->isBypassed() => __('New emails were switched to WordPress.', 'kabar-emails'),
+            $this->tooOldAt() || $this->db->attempt($justRejected) => __('Kabar was too old.', 'kabar-emails'),
+            default => '',
+        };
+    }
+
+    private function latest(string $condition): int
+    {
+        $sql = "select max(created_at) as latest from {prefix}kabar_emails where $condition";
+        return (int) $this->db->select($sql)[0]->latest;
+    }
+}

@@ -1,0 +1,57 @@
+<?php
+
+declare(strict_types=1);
+
+namespace KabarEmails;
+
+use LengthException;
+use WC_Order;
+
+/** Writes and finds this site's rows of kabar_outbox. */
+final class Outbox
+{
+    public function __construct(
+        private readonly Database $db,
+        private readonly Site $site,
+        private readonly References $references,
+    ) {
+    }
+
+    /** @return int the row's id */
+    public function insert(string $key, string $name, string $to, Message $message, ?WC_Order $order = null): int
+    {
+        // WooCommerce's test email invents an order without an id, whose number a real one may have.
+        $fields = ['kind' => "wc-$name", 'to' => $to] + ($order?->get_id() ? $this->fieldsOf($order, $to) : []);
+        $fields += ['key' => "{$this->site->id()}/$key", 'message' => ['mime' => base64_encode($message->mime())]];
+        $payload = json_encode($fields, JSON_UNESCAPED_SLASHES | JSON_THROW_ON_ERROR);
+
+        // For a larger statement, the server closes the connection, which ends the shop's locks and transaction.
+        $packet = (int) $this->db->select('select @@max_allowed_packet as bytes')[0]->bytes;
+        if (strlen(addslashes($payload)) + 1024 > $packet) {
+            throw new LengthException(esc_html__("It exceeds the database's max_allowed_packet.", 'kabar-emails'));
+        }
+        return $this->db->insert("insert into kabar_outbox (type, payload) values ('email', %s)", $payload);
+    }
+
+    /** Reads every payload since the order's first change, so it is only for the rare attempt after a crash. */
+    public function find(string $key, int $orderId): ?int
+    {
+        $rows = $this->db->attempt(fn (): array => $this->db->select(
+            "select id from kabar_outbox where created_at >= (select timestampadd(second, min(created_at), '1970-01-01')
+                from {prefix}kabar_changes where order_id = %d) and instr(left(payload, 4096), %s) limit 1",
+            $orderId,
+            "\"key\":\"{$this->site->id()}/$key\"",
+        ));
+        return $rows ? (int) $rows[0]->id : null;
+    }
+
+    /** @return array<string, string> */
+    private function fieldsOf(WC_Order $order, string $to): array
+    {
+        $customer = $order->get_billing_email();
+        return array_filter([
+            'reference' => $this->references->of($order),
+            'customerEmail' => is_email($customer) && strcasecmp($customer, $to) ? $customer : null,
+        ]);
+    }
+}
