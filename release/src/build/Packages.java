@@ -83,7 +83,7 @@ final class Packages {
 
   /** WordPress replaces an installed plugin only if the zip's folder has the same name. */
   private static void wordPressPlugin(Path source, byte[] license, Path output) throws IOException {
-    Map<String, byte[]> files = read(source, "kabar-emails/.*\\.(php|sql|txt)");
+    Map<String, byte[]> files = read(source, "kabar-emails/.*\\.(php|pot|sql|txt)");
     files.put("kabar-emails/LICENSE", license);
     zip(files, output.resolve("kabar-emails.zip"));
   }

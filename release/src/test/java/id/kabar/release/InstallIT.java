@@ -170,7 +170,11 @@ class InstallIT {
         new ZipFile(folder.resolve("integrations/woocommerce/kabar-emails.zip").toFile())) {
       assertThat(plugin.stream().map(ZipEntry::getName))
           .contains(
-              "kabar-emails/kabar-emails.php", "kabar-emails/mysql.sql", "kabar-emails/readme.txt")
+              "kabar-emails/kabar-emails.php",
+              "kabar-emails/languages/kabar-emails.pot",
+              "kabar-emails/mysql.sql",
+              "kabar-emails/readme.txt",
+              "kabar-emails/uninstall.php")
           .allMatch(name -> name.startsWith("kabar-emails/"));
     }
     assertThat(MarkdownLinks.brokenIn(folder)).isEmpty();
