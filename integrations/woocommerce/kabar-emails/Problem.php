@@ -122,6 +122,7 @@ final class Problem
             'delayed' => [
                 __('Some emails are delayed.', 'kabar-emails'),
                 __('A mailbox may be full. Kabar keeps trying, so do not resend them.', 'kabar-emails'),
+                __('A test from the status page shows whether other emails go out.', 'kabar-emails'),
             ],
             'bypassed' => [
                 __('WordPress sends the new order emails.', 'kabar-emails'),

@@ -83,6 +83,38 @@ final class OutageCases extends CaseSet
         $this->expect('', $this->notices());
     }
 
+    protected function checkMailboxesThatAreKnownToBeFullAreNoSecondRecipient(): void
+    {
+        $notes = fn (string ...$stories): array => array_map(fn (string $it) => $this->step('note', $it), $stories);
+        $notes('card', 'reopened', 'pickup');
+        $this->sql("update {prefix}rows set status = 'done', outcome = if(id = 3, 'sent id', null)");
+        $this->alertsAfter(1);
+        $notes('card', 'reopened');
+        $this->sql("update {prefix}rows set status = 'done'");
+        $this->expect([], $this->alertsAfter(16));
+        $notes('card'); // an unread row is not the mailbox's fault
+        $this->expect([self::STOPPED], $this->alertsAfter(16));
+    }
+
+    protected function checkADismissedDelayStillNeedsOnlyASecondRecipient(): void
+    {
+        $this->step('note');
+        $this->sql("update {prefix}rows set status = 'done'");
+        $this->alertsAfter(6);
+        $this->press('delayed');
+        $this->step('note', 'reopened');
+        $this->sql("update {prefix}rows set status = 'done'");
+        $this->expect([self::STOPPED], $this->alertsAfter(16));
+    }
+
+    protected function checkAnUnsentTestIsASecondRecipient(): void
+    {
+        $this->step('note');
+        $this->press('test', $this->statusPage(), 'owner@example.com');
+        $this->sql("update {prefix}rows set status = 'done'");
+        $this->expect([self::STOPPED], $this->alertsAfter(16));
+    }
+
     protected function checkKabarIsTooOld(): void
     {
         $this->step('note');
