@@ -73,7 +73,8 @@ final class EmailText
     {
         return match ($code) {
             'OUTCOME_UNKNOWN' => __('It may have been sent.', 'kabar-emails'),
-            'REJECTED' => __('Not sent: the mail server rejected it. The address may not exist.', 'kabar-emails'),
+            'REJECTED' => __('Not sent: the mail server rejected it.', 'kabar-emails')
+                . ' ' . __('The address may not exist, or its mailbox may be full.', 'kabar-emails'),
             'CREDENTIALS_REFUSED' => __("Not sent: the mail server rejected Kabar's account.", 'kabar-emails'),
             'PROVIDER_UNAVAILABLE' => __('Not sent: the mail server was unavailable for too long.', 'kabar-emails'),
             /* translators: %s: a code, such as UNEXPECTED */

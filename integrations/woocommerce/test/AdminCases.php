@@ -31,7 +31,8 @@ final class AdminCases extends CaseSet
         $this->sql("update {prefix}rows set status = 'done', outcome = concat('attention ', uuid(), ' REJECTED')");
         $this->expectTexts(['were not delivered', "#{$this->orderId()}<"], $this->notices());
         $this->expectNoText('notice-error', $this->notices());
-        $this->expectTexts(['address may not exist', 'resend the email on the support page'], $this->orderPage());
+        $advice = ['address may not exist', 'mailbox may be full', 'resend the email on the support page'];
+        $this->expectTexts($advice, $this->orderPage());
         $this->expectText('customer0@example.com', $this->statusPage());
         $this->sql("update {prefix}rows set outcome = concat('sent ', uuid())");
         $this->expect('', $this->notices());
