@@ -37,7 +37,7 @@ final class Problem
     /** Whether the current user can act on it. */
     public function concernsUser(): bool
     {
-        $forAdministrators = ['setup', 'confirm', 'install', 'tables', 'old', 'copy', 'bypassed', 'erased'];
+        $forAdministrators = ['setup', 'confirm', 'retest', 'install', 'tables', 'old', 'copy', 'bypassed', 'erased'];
         return !in_array($this->code, $forAdministrators, true) || current_user_can('manage_options');
     }
 
@@ -75,6 +75,7 @@ final class Problem
         $doctor = __('Ask the person who runs Kabar to run "kabar doctor".', 'kabar-emails');
         $log = __('The log "kabar" in WooCommerce > Status > Logs shows any error.', 'kabar-emails');
         $why = __("Each order's page shows why.", 'kabar-emails');
+        $retest = __('WordPress sends new emails until a new test from the status page has arrived.', 'kabar-emails');
         $retry = sprintf(
             /* translators: %s: a shell command */
             __('Do not resend the rejected emails: after the upgrade, "%s" sends them.', 'kabar-emails'),
@@ -132,8 +133,9 @@ final class Problem
                 __('Kabar is too old for this plugin.', 'kabar-emails'),
                 __('Ask the person who runs Kabar to upgrade it to 0.6.0 or later.', 'kabar-emails'),
                 $retry,
-                __('WordPress sends new emails until a new test from the status page has arrived.', 'kabar-emails'),
+                $retest,
             ],
+            'retest' => [__('Kabar has been upgraded.', 'kabar-emails'), $retest],
             'retry' => [__('Some emails are still unsent, because Kabar was too old.', 'kabar-emails'), $retry],
             'undelivered' => [
                 __('Some emails were not delivered, or may not have been.', 'kabar-emails'),

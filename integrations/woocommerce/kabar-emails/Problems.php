@@ -84,7 +84,10 @@ final class Problems
             $problems[] = new Problem($outage[0], orders: $orders['delayed'], offersBypass: $offersBypass);
             unset($orders['delayed']);
         }
-        if ($this->flow->tooOldAt()) {
+        $tooOldAt = $this->flow->tooOldAt();
+        if ($tooOldAt && $this->flow->hasDeliveredSince($tooOldAt)) {
+            $problems[] = new Problem('retest');
+        } elseif ($tooOldAt) {
             $problems[] = new Problem('outdated', orders: $orders['retry']);
             unset($orders['retry']);
         }

@@ -128,7 +128,8 @@ final class OutageCases extends CaseSet
         $this->expectText('Do not resend it. After the upgrade', $this->orderPage());
 
         $this->sql(self::SEND . ' where id > 1');
-        $this->expectText('is too old', $this->notices());
+        $this->expectTexts(['has been upgraded', 'still unsent'], $notices = $this->notices());
+        $this->expectNoText('notice-error', $notices);
         $this->press('test', $this->statusPage(), 'owner@example.com');
         $this->sql(self::SEND . ' where id > 1');
         $this->expectTexts(['still unsent', '--retry-all'], $this->notices());
