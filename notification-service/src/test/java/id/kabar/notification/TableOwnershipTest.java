@@ -36,7 +36,7 @@ class TableOwnershipTest {
           (update|delete from) inbox;                erasure inbox redelivery
           (insert into|delete from) attempt;         deadletter inbox
           update processed_event;                    erasure inbox redelivery restore
-          update dead_letter;                        deadletter erasure inbox maintenance
+          update dead_letter;                        deadletter erasure maintenance
           delete from (processed_event|dead_letter); maintenance
           (update|delete from) dead_letter_audit;    erasure
           (insert into|update) incident;             alerts
