@@ -74,6 +74,7 @@ services:
       ORDERS_SHOP_OUTBOX_PASSWORD: *shop-outbox-password
       ORDERS_EVENTS_CANCELLATIONS: # passed through from .env or the shell if set
       ORDERS_DEFAULT_CURRENCY:
+      ORDERS_EMAILS_SHOW_PRIVATE_SUBJECTS:
       ORDERS_SHOP_OUTBOX_MAX_WAIT:
       ORDERS_SHOP_OUTBOX_RETENTION:
     depends_on:

@@ -196,6 +196,7 @@ CREATE TABLE public.email_request (
     private boolean DEFAULT false NOT NULL,
     reference text COLLATE pg_catalog."C",
     concerns text,
+    cc_or_bcc boolean DEFAULT false NOT NULL,
     CONSTRAINT email_request_has_recipient CHECK (((order_id IS NOT NULL) OR (recipient IS NOT NULL)))
 );
 
@@ -784,6 +785,15 @@ ALTER TABLE public.outbox_replay ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTIT
     CACHE 1
 );
 
+CREATE VIEW public.pending_index AS
+ SELECT name,
+    relation,
+    format('%I on %I (lower(%I collate "C"), created_at)'::text, name, relation, address) AS definition
+   FROM ( VALUES ('orders_by_address'::text,'orders'::text,'customer_email'::text), ('email_request_by_address'::text,'email_request'::text,'recipient'::text)) wanted(name, relation, address)
+  WHERE (NOT (EXISTS ( SELECT
+           FROM pg_index
+          WHERE ((pg_index.indexrelid = (to_regclass(wanted.name))::oid) AND pg_index.indisvalid))));
+
 -- The shop's reports that were rejected, and neither repeated successfully nor dismissed.
 CREATE TABLE public.rejected_report (
     id bigint NOT NULL,
@@ -1017,6 +1027,8 @@ CREATE INDEX attachment_by_age ON public.attachment USING btree (created_at) WHE
 
 CREATE INDEX attachment_by_aggregate ON public.attachment USING btree (aggregate_id);
 
+CREATE INDEX email_request_by_address ON public.email_request USING btree (lower((recipient COLLATE "C")), created_at);
+
 CREATE INDEX email_request_by_reference ON public.email_request USING btree (reference) WHERE (reference IS NOT NULL);
 
 CREATE INDEX email_request_by_search_reference ON public.email_request USING btree (lower(ltrim(reference, '# '::text))) WHERE (reference IS NOT NULL);
@@ -1050,6 +1062,8 @@ CREATE INDEX event_origin_by_age ON public.event_origin USING btree (stored_at);
 CREATE INDEX idempotent_answer_expired ON public.idempotent_answer USING btree (expires_at);
 
 CREATE INDEX latest_correction_of_row ON public.latest_correction USING btree (row_key) WHERE (row_key IS NOT NULL);
+
+CREATE INDEX orders_by_address ON public.orders USING btree (lower((customer_email COLLATE "C")), created_at);
 
 CREATE UNIQUE INDEX orders_by_number ON public.orders USING btree (order_number) WHERE (order_number IS NOT NULL);
 

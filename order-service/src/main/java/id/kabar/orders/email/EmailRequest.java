@@ -74,6 +74,7 @@ class EmailRequest implements Persistable<UUID> {
 
   @Nullable String reference;
   @Nullable String concerns; // the customer whom an email to staff is about
+  boolean ccOrBcc;
   private boolean secret;
   @Nullable Instant expiresAt;
   private boolean dataExpired;
@@ -107,6 +108,7 @@ class EmailRequest implements Persistable<UUID> {
     // An order names its customer itself, and is erased with its emails.
     EmailAddress customer = order == null ? request.concerns() : null;
     this.concerns = customer == null ? null : customer.value();
+    this.ccOrBcc = request.mainRecipient().isPresent();
     this.data = message ? null : request.data();
     this.dataExpired = message;
     this.expiresAt = request.expiresAt();
@@ -139,6 +141,11 @@ class EmailRequest implements Persistable<UUID> {
       RecoveryState recovery) {
     if (!row.emailIds().isEmpty()) {
       takeIds(row.emailIds());
+      ccOrBcc =
+          request
+              .mainRecipient()
+              .filter(it -> !wasReaddressedFrom(it, request, namespace))
+              .isPresent();
     } else if (order != null
         && request.to() == null
         && recovery.followedLostErasure(

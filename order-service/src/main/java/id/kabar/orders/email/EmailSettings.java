@@ -9,11 +9,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param retention How long an email's template data is kept. Afterwards the email cannot be
  *     previewed, resent or recovered by reconciliation. Its kind and key stay. At least one day.
+ * @param showPrivateSubjects Whether support and operators see the subjects of private messages
+ *     that are not secret and arrived while this was on. A subject can contain a login code.
  */
 @ConfigurationProperties("orders.emails")
-record EmailSettings(@DefaultValue("45d") Duration retention) {
+public record EmailSettings(
+    @DefaultValue("45d") Duration retention, @DefaultValue("false") boolean showPrivateSubjects) {
 
-  EmailSettings {
+  public EmailSettings {
     if (retention.toDays() < 1) {
       throw new IllegalArgumentException("orders.emails.retention must be at least 1d");
     }

@@ -160,6 +160,7 @@ class RequestedEmails {
         (email.isErased(order) || (request.isSecret() && expired))
             ? null
             : request.content(
+                settings.showPrivateSubjects(),
                 address ->
                     (order != null && order.hasErased(address))
                         || email.wasReaddressedFrom(address, request, namespace)));

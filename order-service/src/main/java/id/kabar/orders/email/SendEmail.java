@@ -13,6 +13,7 @@ import id.kabar.orders.customer.EmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -148,19 +149,25 @@ record SendEmail(
 
   /** The customer whom an email to another recipient is about. */
   @Nullable EmailAddress concerns() {
-    return customerEmail == null && message instanceof MimeMessage mime
-        ? mime.customerOfCopyTo(to).orElse(null)
-        : customerEmail;
+    return customerEmail == null ? mainRecipient().orElse(null) : customerEmail;
+  }
+
+  /** Present if this request is for a Cc or Bcc recipient of a MIME message. */
+  Optional<EmailAddress> mainRecipient() {
+    return message instanceof MimeMessage mime ? mime.customerOfCopyTo(to) : Optional.empty();
   }
 
   /** What is stored beside the event. */
-  @Nullable NewAttachments content(Predicate<EmailAddress> erased) {
-    return message == null ? attachments : NewAttachments.of(stored(message, erased), attachments);
+  @Nullable NewAttachments content(boolean privateSubjects, Predicate<EmailAddress> erased) {
+    return message == null
+        ? attachments
+        : NewAttachments.of(stored(message, privateSubjects, erased), attachments);
   }
 
-  NewAttachments.Message stored(NewMessage given, Predicate<EmailAddress> erased) {
+  NewAttachments.Message stored(
+      NewMessage given, boolean privateSubjects, Predicate<EmailAddress> erased) {
     Visibility visibility = Visibility.of(isSecret(), isPrivate());
-    String subject = visibility.isConfidential() ? null : given.subject();
+    String subject = (isSecret() || (isPrivate() && !privateSubjects)) ? null : given.subject();
     // Some applications add List-Unsubscribe to every email, also to receipts and secrets.
     boolean bulk = visibility == Visibility.PRIVATE && given.hasBulkHeader();
     return switch (given) {

@@ -3,6 +3,8 @@ package id.kabar.orders.search;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.orders.attachment.AttachmentSql;
 import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.email.EmailSettings;
+import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -47,13 +49,21 @@ class Recipients {
       @Schema(description = "Its own address, unless that was erased") @Nullable String recipient,
       @Schema(description = "Whether the shop has written it") boolean message,
       @JsonProperty("private") boolean isPrivate,
-      @Schema(description = "Of a message, unless it is private, secret, expired or erased")
-          @Nullable String subject) {}
+      @Schema(
+              description =
+                  "Of a message, unless it is secret, expired, erased or, by default, private")
+          @Nullable String subject,
+      @Schema(description = "Whether its To header names only other recipients") boolean ccOrBcc,
+      @Schema(description = "Shared by the recipients of a message") @Nullable String messageId) {}
 
   private final JdbcClient jdbc;
+  private final EmailSettings settings;
+  private final Caller caller;
 
-  Recipients(JdbcClient jdbc) {
+  Recipients(JdbcClient jdbc, EmailSettings settings, Caller caller) {
     this.jdbc = jdbc;
+    this.settings = settings;
+    this.caller = caller;
   }
 
   /** Takes the ids of orders and the event ids of requested emails, and omits unknown ones. */
@@ -63,6 +73,7 @@ class Recipients {
         jdbc.sql(SearchSql.EMAILS)
             .param("ids", ids)
             .param("message", AttachmentSql.MESSAGE)
+            .param("privateSubjects", settings.showPrivateSubjects() && caller.mayReadSecrets())
             .query(Recipients::email)
             .list());
   }
@@ -78,7 +89,9 @@ class Recipients {
         row.getString("recipient"),
         row.getBoolean("message"),
         row.getBoolean("private"),
-        start == null ? row.getString("subject") : subjectIn(start));
+        start == null ? row.getString("subject") : subjectIn(start),
+        row.getBoolean("cc_or_bcc"),
+        row.getString("message_id"));
   }
 
   private static @Nullable String subjectIn(byte[] startOfJson) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -26,18 +27,24 @@ class Search {
   record Result(
       List<Match> matches,
       List<RejectedReport> rejectedReports,
-      @Schema(description = "Whether more orders or emails match") boolean more) {}
+      @Schema(description = "Whether more orders or emails match") boolean more,
+      @Schema(description = "If an address has no match: those of its name at other domains")
+          List<Match> otherDomains,
+      @Schema(description = "False unless requested, and while their indexes are being built")
+          boolean partialAddresses) {}
 
   private final JdbcClient jdbc;
   private final RejectedReports rejected;
+  private final PendingIndexes pending;
 
-  Search(JdbcClient jdbc, RejectedReports rejected) {
+  Search(JdbcClient jdbc, RejectedReports rejected, PendingIndexes pending) {
     this.jdbc = jdbc;
     this.rejected = rejected;
+    this.pending = pending;
   }
 
   @Transactional(readOnly = true)
-  Result find(SearchText text) {
+  Result find(SearchText text, boolean partialAddresses) {
     jdbc.sql(SearchSql.USE_INDEXES).query().singleRow();
     List<Match> found = new ArrayList<>();
     text.id().ifPresent(id -> found.addAll(byId(id)));
@@ -51,12 +58,28 @@ class Search {
       found.addAll(byBeginning(Match.Field.TRACKING_NUMBER, form));
     }
     found.sort(bestFirst(text));
-    Map<UUID, Match> distinct = new LinkedHashMap<>();
-    found.forEach(match -> distinct.putIfAbsent(match.id(), match));
+    boolean partial = partialAddresses && pending.isEmpty();
+    List<Match> otherDomains = new ArrayList<>();
+    if (partial && text.address().isEmpty()) {
+      text.addressBeginnings()
+          .forEach(form -> found.addAll(byBeginning(Match.Field.ADDRESS, form)));
+      // Generated keys begin with anything, and would leave no room for these.
+      found.sort(comparing(it -> !it.exact() && it.matchedBy().compareTo(Match.Field.KEY) >= 0));
+    } else if (partial && found.isEmpty()) {
+      text.sameName().forEach(form -> otherDomains.addAll(byBeginning(Match.Field.ADDRESS, form)));
+    }
     return new Result(
-        distinct.values().stream().limit(MAX_MATCHES).toList(),
+        distinct(found).limit(MAX_MATCHES).toList(),
         rejected.search(text.text(), text.forms()),
-        distinct.size() > MAX_MATCHES);
+        distinct(found).count() > MAX_MATCHES,
+        distinct(otherDomains).limit(MAX_MATCHES).toList(),
+        partial);
+  }
+
+  private static Stream<Match> distinct(List<Match> matches) {
+    Map<UUID, Match> byId = new LinkedHashMap<>();
+    matches.forEach(match -> byId.putIfAbsent(match.id(), match));
+    return byId.values().stream();
   }
 
   /** Of order numbers that differ only in case, the one that was typed comes first. */
@@ -73,6 +96,7 @@ class Search {
 
   private List<Match> byAddress(EmailAddress address) {
     return jdbc.sql(SearchSql.BY_ADDRESS)
+        .param("built", pending.isEmpty())
         .param("spellings", address.spellings())
         .param("pattern", address.pattern())
         .param("limit", MAX_MATCHES + 1)
@@ -81,7 +105,8 @@ class Search {
   }
 
   private List<Match> byBeginning(Match.Field field, String text) {
-    return jdbc.sql(SearchSql.BY_BEGINNING)
+    boolean address = field == Match.Field.ADDRESS;
+    return jdbc.sql(address ? SearchSql.BY_BEGINNING_OF_ADDRESS : SearchSql.BY_BEGINNING)
         .param("field", field.name())
         .param("text", text)
         .param("after", SearchText.after(text))

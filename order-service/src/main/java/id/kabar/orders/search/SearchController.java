@@ -43,11 +43,14 @@ class SearchController {
               description =
                   "An id, an address, or the beginning of an order number, a reference, a key or a tracking number, in any case")
           @RequestParam(defaultValue = "")
-          String q) {
+          String q,
+      @Parameter(description = "Also match the first three or more characters of an address")
+          @RequestParam(defaultValue = "false")
+          boolean partialAddresses) {
     Fields fields = new Fields();
     SearchText text = fields.read("q", q, SearchText::read);
     fields.requireValid();
-    return search.find(requireNonNull(text));
+    return search.find(requireNonNull(text), partialAddresses);
   }
 
   @Operation(summary = "Get the recipients of several orders and requested emails")

@@ -2,7 +2,7 @@ package id.kabar.orders.search;
 
 import id.kabar.orders.customer.CustomerSql;
 
-/** The statements of {@link Search} and {@link Recipients}. */
+/** The statements of this package. */
 final class SearchSql {
 
   /** Follows a query {@code found} of ids of orders or of emails. */
@@ -28,29 +28,88 @@ final class SearchSql {
       """
           + DESCRIBE_FOUND;
 
-  /** Also the orders that had the address before a correction. */
-  static final String BY_ADDRESS =
+  /** The expressions of the two indexes by address. */
+  private static final String WITH_INDEXED =
       """
-      with addressed as materialized (
-        select id
-        from (select id, customer_email from orders
+      with recursive indexed (address, created_at, id) as not materialized (
+        select lower(customer_email collate "C"), created_at, id from orders
+        union all
+        select lower(recipient collate "C"), created_at, id from email_request),
+      """;
+
+  /**
+   * Also the orders that had the address before a correction. Of an address with very many emails,
+   * it reads only some, and the newest.
+   */
+  static final String BY_ADDRESS =
+      WITH_INDEXED
+          + """
+      addressed as materialized (
+        select id, created_at
+        from unnest(array[ :spellings ]) spelling,
+             lateral (select * from indexed where :built and address = spelling order by created_at desc limit :limit) newest
+        union (
+        select id, created_at
+        from (select id, created_at, customer_email from orders
               union all
-              select id, recipient from email_request) recipients
+              select id, created_at, recipient from email_request) recipients
         where
       """
           + CustomerSql.HAS_ADDRESS
-          + "union "
+          + "limit case when :built then 2000 end) "
+          + "union select id, created_at from email_request where id = any(array("
           + CustomerSql.RELATED_EMAILS
           + """
-        union
-        select id
+        )) union
+        select id, created_at
         from orders
         where former_emails is not null and exists (select from unnest(former_emails) former where former ~ :pattern)
       ), found (id, matched_by, exact) as (
-        select id, 'ADDRESS', true from addressed order by id desc limit :limit
+        select id, 'ADDRESS', true from addressed order by created_at desc limit :limit
       )
       """
           + DESCRIBE_FOUND;
+
+  /**
+   * Skips through two indexes from one address to the next, and takes the newest rows of each in
+   * turn, so an address with a million emails neither slows the search nor hides the others.
+   */
+  static final String BY_BEGINNING_OF_ADDRESS =
+      WITH_INDEXED
+          + """
+      addresses (address) as (
+        select cast(:text as text) collate "C"
+        union all
+        select (select address from indexed where address > addresses.address and address < :after order by address limit 1)
+        from addresses
+        where address is not null
+      ), matching as (
+        select newest.*
+        from (select address from addresses limit 100) a,
+             lateral (select * from indexed where address = a.address order by created_at desc limit :limit) newest
+        union
+        select address, created_at, id
+        from (select id, created_at, former_emails as others from orders where former_emails is not null
+              union all
+              select email_id, (select created_at from email_request where id = email_id), former_emails || recipient
+              from email_redirect) corrected,
+             unnest(others) other, lower(other collate "C") address
+        where starts_with(address, :text)
+      ), found (id, matched_by, exact, turn) as (
+        select id, 'ADDRESS', false, row_number() over (partition by address order by created_at desc) as turn
+        from matching
+        where address not like '%@kabar.invalid' -- what erasure leaves
+        order by turn, created_at desc
+        limit :limit
+      )
+      """
+          + DESCRIBE_FOUND
+          + "order by turn, created_at desc";
+
+  static final String PENDING_INDEXES = "select name, definition from pending_index";
+
+  static final String LOCK_INDEXES =
+      "select where pg_try_advisory_xact_lock(hashtext('pending_index'))";
 
   /**
    * The expressions are those of the indexes. Each text is read as two ranges: the text itself, and
@@ -105,13 +164,15 @@ final class SearchSql {
       """
       select event_id, kind, key, reference, recipient is null as to_customer,
              nullif(recipient, 'erased@kabar.invalid') as recipient,
-             message or private as message, private, m.name as subject, m.start
+             message or private as message, private, m.subject, m.start,
+             cc_or_bcc and recipient is not null as cc_or_bcc, m.message_id
       from email_request e
       left join lateral (
-        select nullif(name, 'message.json') as name,
-               case when name = 'message.json' and content_type = 'application/json' then substring(content for 6100) end as start
-        from attachment
-        where event_id = e.event_id and position >= :message and not e.private and not e.secret
+        select case when shown or (:privateSubjects and not e.secret) then nullif(name, 'message.json') end as subject,
+               content_id as message_id,
+               case when shown and name = 'message.json' and content_type = 'application/json' then substring(content for 6100) end as start
+        from attachment, lateral (select not e.private and not e.secret) as visibility (shown)
+        where event_id = e.event_id and position >= :message
         limit 1) m on true
       where event_id = any(:ids)
       """;

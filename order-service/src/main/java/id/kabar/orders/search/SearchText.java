@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 record SearchText(String text) {
 
   private static final int MAX_LENGTH = 300;
+  private static final int MIN_ADDRESS_LENGTH = 3;
 
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Cn}]");
   private static final Pattern ASCII_CAPITAL = Pattern.compile("[A-Z]");
@@ -57,6 +58,17 @@ record SearchText(String text) {
         .map(SearchText::withLowerAscii)
         .distinct()
         .toList();
+  }
+
+  List<String> addressBeginnings() {
+    return withoutHash().codePoints().count() < MIN_ADDRESS_LENGTH ? List.of() : forms();
+  }
+
+  /** For ani@example.com: ani@e, because a mistyped domain usually starts right, and then ani@. */
+  Stream<String> sameName() {
+    int domain = text.lastIndexOf('@') + 1;
+    return Stream.of(text.offsetByCodePoints(domain, 1), domain)
+        .flatMap(end -> new SearchText(text.substring(0, end)).forms().stream());
   }
 
   List<String> trackingForms() {

@@ -162,7 +162,7 @@ class MimeReaderTest {
 
   private static NewAttachments.Message stored(String fields) {
     SendEmail request = read(fields);
-    return request.stored(request.message(), _ -> false);
+    return request.stored(request.message(), false, _ -> false);
   }
 
   private static SendEmail read(String fields) {

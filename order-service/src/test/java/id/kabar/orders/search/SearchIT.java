@@ -2,10 +2,15 @@ package id.kabar.orders.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.email.EmailSettings;
+import id.kabar.orders.security.Caller;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +19,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -214,6 +220,41 @@ class SearchIT {
     assertThat(listed(hidden).get("private").asBoolean()).isTrue();
     assertThat(List.of(listed(hidden), listed(secret), search(address)))
         .allSatisfy(shown -> assertThat(shown.toString()).contains(address).doesNotContain("z0ne"));
+  }
+
+  @Test
+  void listsAStoredPrivateSubjectOnlyWithTheSettingAndTheScopeForSecrets() {
+    String older = message("'kind': 'alert'", "Not stored");
+    String newer = message("'kind': 'alert'", "Alert");
+    shop.sql().update("update attachment set name = 'Alert' where event_id = ?::uuid", newer);
+    UUID[] ids = {UUID.fromString(older), UUID.fromString(newer)};
+    Caller caller = mock();
+    var showing =
+        new Recipients(
+            JdbcClient.create(shop.sql()), new EmailSettings(Duration.ofDays(1), true), caller);
+
+    assertThat(listed(newer).get("subject").isNull()).isTrue();
+    assertThat(showing.of(ids).emails())
+        .extracting(Recipients.OfEmail::subject)
+        .containsOnlyNulls();
+    when(caller.mayReadSecrets()).thenReturn(true);
+    assertThat(showing.of(ids).emails())
+        .extracting(Recipients.OfEmail::subject)
+        .containsExactlyInAnyOrder(null, "Alert");
+  }
+
+  @Test
+  void marksOnlyARecipientOutsideTheToHeaderAsCcOrBcc() {
+    String mime =
+        Base64.getEncoder()
+            .encodeToString("To: a@example.com, B@example.com\r\n\r\nHi\r\n".getBytes(UTF_8));
+    String request =
+        "{'key': '%s', 'to': '%s@example.com', 'customerEmail': '%s', 'message': {'mime': '%s'}}";
+
+    assertThat(List.of("a", "b", "shop"))
+        .map(to -> shop.report("/emails", request, lower + to, to, address, mime).text("eventId"))
+        .map(event -> listed(event).get("ccOrBcc").asBoolean())
+        .containsExactly(false, false, true);
   }
 
   @Test
