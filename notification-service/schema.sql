@@ -523,6 +523,7 @@ CREATE TABLE public.processed_event (
     warnings text,
     sender_form text DEFAULT 'OWN'::text NOT NULL,
     former_bodies boolean DEFAULT false NOT NULL,
+    sender_replaced boolean DEFAULT false NOT NULL,
     CONSTRAINT processed_event_claimed CHECK (((state = 'SENDING'::text) = ((owner IS NOT NULL) AND (claim_expires_at IS NOT NULL)))),
     CONSTRAINT processed_event_sent CHECK (((state = 'SENT'::text) = ((provider_message_id IS NOT NULL) AND (sent_at IS NOT NULL))))
 );

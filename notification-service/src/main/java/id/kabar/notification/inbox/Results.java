@@ -37,7 +37,12 @@ public class Results {
   private static final int MAX_MESSAGE_ID = 500;
 
   private record SentRow(
-      UUID eventId, String provider, String messageId, Duration ago, String warnings) {}
+      UUID eventId,
+      String provider,
+      String messageId,
+      Duration ago,
+      String warnings,
+      boolean senderReplaced) {}
 
   private record ReleaseRow(
       UUID eventId,
@@ -89,7 +94,8 @@ public class Results {
                         each.provider(),
                         storableId(each.messageId()),
                         Duration.ofNanos(now - each.at()),
-                        storable(String.join("\n", each.warnings()))))
+                        storable(String.join("\n", each.warnings())),
+                        each.senderReplaced()))
             .toList();
     return Map.of("results", Rows.of(rows));
   }

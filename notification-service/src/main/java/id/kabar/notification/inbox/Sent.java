@@ -9,14 +9,19 @@ import java.util.List;
  * @param warnings for its history; without personal data
  */
 public record Sent(
-    ClaimedEmail email, String provider, String messageId, long at, List<String> warnings)
+    ClaimedEmail email,
+    String provider,
+    String messageId,
+    long at,
+    List<String> warnings,
+    boolean senderReplaced)
     implements Result {
 
   public Sent(ClaimedEmail email, String provider, String messageId, long at) {
-    this(email, provider, messageId, at, List.of());
+    this(email, provider, messageId, at, List.of(), false);
   }
 
-  public Sent withWarnings(List<String> found) {
-    return new Sent(email, provider, messageId, at, found);
+  public Sent withWarnings(List<String> found, boolean replaced) {
+    return new Sent(email, provider, messageId, at, found, replaced);
   }
 }

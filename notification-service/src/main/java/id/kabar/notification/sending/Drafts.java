@@ -10,7 +10,6 @@ import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.sending.state.Route;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -40,7 +39,7 @@ class Drafts {
    * @param startedAt by {@link System#nanoTime()}
    */
   record Draft(
-      ParsedEvent event, @Nullable Outgoing content, List<String> warnings, long startedAt) {}
+      ParsedEvent event, @Nullable Outgoing content, RenderWarnings warnings, long startedAt) {}
 
   private final EmailComposer composer;
   private final CorrectedOrders corrected;
@@ -80,7 +79,7 @@ class Drafts {
           email.eventId(),
           e.getClass().getName());
     }
-    return new Draft(event, content, warnings.list(), startedAt);
+    return new Draft(event, content, warnings, startedAt);
   }
 
   /** Returns the message unless it is too old, or has been erased meanwhile. */
@@ -91,7 +90,7 @@ class Drafts {
         || composer.isListedAsErased(draft.event().envelope())) {
       return Optional.empty();
     }
-    draft.warnings().forEach(RenderWarnings::add);
+    draft.warnings().repeat();
     return Optional.of(draft.content());
   }
 

@@ -63,7 +63,7 @@ class EmailSender {
       sending.onProbeSkipped(); // it has not tested the primary provider
     }
     return outcome.result() instanceof Sent sent
-        ? sent.withWarnings(warnings.list())
+        ? sent.withWarnings(warnings.list(), warnings.senderReplaced())
         : outcome.result();
   }
 

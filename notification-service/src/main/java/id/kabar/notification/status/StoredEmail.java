@@ -52,7 +52,8 @@ public record StoredEmail(
     boolean superseded,
     boolean outcomeUnknown,
     boolean replayedInDoubt,
-    @Nullable String confirmedBy) {
+    @Nullable String confirmedBy,
+    boolean senderReplaced) {
 
   public StoredEmail {
     reason = Reasons.maskedOrNull(reason);

@@ -89,6 +89,7 @@ class DraftsTest {
         .thenAnswer(
             _ -> {
               RenderWarnings.add("its replyTo was dropped");
+              RenderWarnings.noteSender(true);
               return Optional.of(MESSAGE);
             });
     Draft draft = draft(GivenEmails.message());
@@ -99,6 +100,7 @@ class DraftsTest {
         () -> drafts.use(new Draft(draft.event(), MESSAGE, draft.warnings(), notYetOld)));
 
     assertThat(warnings.list()).containsExactly("its replyTo was dropped");
+    assertThat(warnings.senderReplaced()).isTrue();
   }
 
   @Test

@@ -127,7 +127,8 @@ class AdviceTest {
             false,
             circumstance.equals("unknown"),
             circumstance.equals("forced"),
-            null);
+            null,
+            false);
     List<DeadLetter> deadLetters =
         cause == null
             ? List.of()

@@ -46,6 +46,7 @@ public record MimeSender(
       result = from.set(authors);
     } else {
 
+      RenderWarnings.noteSender(!authors.stream().allMatch(permitted));
       String name = from.displayName();
       result = from.set(List.of(name.isEmpty() ? brand : new Mailbox(name, brand.address())));
       if (replyTo.isEmpty()) {
