@@ -37,7 +37,7 @@ export const formatTime = at => dateTime.format(new Date(at));
 
 /** What to search the provider's log for. @param {{messageId?: string | null, rowAt?: string | null}} email */
 export const logClues = ({ messageId, rowAt }) => [
-  messageId && `Search the mail log for Message-ID ${messageId} together with the recipient, because the copies of an email share it`,
+  messageId && `Search the mail log for Message-ID ${messageId} together with the recipient, because all recipients of a message share it`,
   rowAt && `Row of ${formatTime(rowAt)}`];
 
 /** @param {string} at */

@@ -5,6 +5,8 @@
 // Keeps a reverse proxy's path prefix and drops credentials in the URL, which fetch rejects.
 export const root = location.origin + new URL('.', import.meta.url).pathname.slice(0, -1);
 
+export const isSupport = () => document.body.dataset.role === 'SUPPORT';
+
 export class RequestFailed extends Error {
   /**
    * @param {string} message

@@ -3,6 +3,7 @@ import { confirmAction } from '../confirm.js';
 import { byId, definitions, element, link, notify, showProblem } from '../dom.js';
 import { causeName, formatTime, inWords, logClues, plural, time } from '../format.js';
 import { request } from '../session.js';
+import { emailTitle } from '../support/words.js';
 
 export const STATES = { OPEN: 'Open', REPLAYED: 'Replaying', RESOLVED: 'Resolved', DISCARDED: 'Discarded' };
 
@@ -13,7 +14,10 @@ const ACTIONS = {
 
 let shown = null;
 
-export const orderLink = ({ orderId, orderNumber, key, standalone }) => orderId ? link((standalone ? key : orderNumber) ?? orderId, '../#' + orderId) : 'Unknown';
+export const titleOf = ({ orderId, orderNumber, kind, key, standalone, message }) => message || kind === 'message'
+    ? emailTitle({ ...message, kind }) : (standalone ? key : orderNumber) ?? orderId;
+
+export const orderLink = letter => letter.orderId ? link(titleOf(letter), '../#' + letter.orderId) : 'Unknown';
 
 export const isUnknown = ({ state, cause, mayHaveArrived }) => mayHaveArrived || (state === 'OPEN' && cause === 'OUTCOME_UNKNOWN');
 
@@ -37,10 +41,10 @@ function summaryOf(letter) {
     ['State', element('span', 'state ' + letter.state, STATES[letter.state])],
     ['Cause', `${causeName(letter.cause)}: ${letter.detail}`],
     ['Retry', retryOf(letter)],
-    [letter.standalone ? 'Key' : 'Order', orderLink(letter)],
-    ['Key', !letter.standalone && letter.key],
+    [letter.standalone || letter.message ? 'Email' : 'Order', orderLink(letter)],
+    ['Key', letter.key],
     ['Recipient', letter.customer],
-    ['Email', letter.kind],
+    ['Kind', letter.kind],
     ['Mail log', logClues(letter)[0]],
     ['Time of its row', letter.rowAt && time(letter.rowAt)],
     ['First failed', time(letter.firstFailedAt)],

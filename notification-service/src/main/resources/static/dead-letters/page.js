@@ -4,7 +4,7 @@ import { button, byId, element, notify, showProblem } from '../dom.js';
 import { CAUSES, UUID, causeName, formatTime, logClues, plural, time } from '../format.js';
 import { keepUpdated, refresh } from '../live.js';
 import { request } from '../session.js';
-import { STATES, isUnknown, openDetails, orderLink, retryOf } from './details.js';
+import { STATES, isUnknown, openDetails, orderLink, retryOf, titleOf } from './details.js';
 
 const PAGE = 50;
 
@@ -138,12 +138,15 @@ function showLetters(letters, more) {
   letters.forEach((letter, position) => {
     const item = document.getElementById('letter-' + letter.id) ?? row(letter);
     if (body.children[position] !== item) body.insertBefore(item, body.children[position] ?? null);
+    const title = item.querySelector('.order a');
+    if (title && title.textContent !== titleOf(letter)) title.textContent = titleOf(letter); // an erasure removes a subject
     item.querySelector('.when').replaceChildren(time(letter.lastFailedAt));
     item.querySelector('.cause').textContent = causeName(letter.cause);
     item.querySelector('.failure').textContent = letter.detail;
     item.querySelector('.clues').textContent = isUnknown(letter) ? logClues(letter).filter(Boolean).join(' · ') : '';
     item.querySelector('.check').hidden = !isUnknown(letter);
-    item.querySelector('.customer').textContent = [letter.customer, letter.kind, letter.copy && 'shop’s copy', !letter.standalone && letter.key].filter(Boolean).join(' · ');
+    item.querySelector('.customer').textContent = [letter.customer, letter.kind, letter.copy && 'shop’s copy', letter.message?.ccOrBcc && 'Cc or Bcc',
+      letter.message ? letter.orderNumber : !letter.standalone && letter.key].filter(Boolean).join(' · ');
     item.querySelector('.retry').textContent = retryOf(letter);
     item.querySelector('.state').textContent = STATES[letter.state];
     item.querySelector('.state').className = 'state ' + letter.state;

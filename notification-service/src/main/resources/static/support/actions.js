@@ -32,14 +32,14 @@ const pathOf = (order, email) => `/orders/${order.orderId}/emails/${email.id}`;
  * @param {Email} email
  * @param {'optional' | 'required'} address
  */
-export function sendAgain(order, email, address = 'optional') {
+export function sendAgain(order, email, address = 'optional', action = 'Send again') {
   const key = randomKey(); // a second click or a retry sends no second email
   const { mayHaveArrived } = email;
   const text = mayHaveArrived ? 'This email may have arrived. Check with the recipient or the provider first.'
       : ['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation) ? 'This email was already sent. The recipient gets it once more.'
       : `Kabar sends this email again${email.private ? ', to the same address' : ''}.`;
   confirmAction({
-    title: `Send again: ${emailName(order, email)}`, label: 'Send again', to: email.private ? null : address, reason: 'optional', danger: mayHaveArrived,
+    title: `${action}: ${emailName(order, email)}`, label: 'Send again', to: email.private ? null : address, reason: 'optional', danger: mayHaveArrived,
     text: address === 'required' ? `${text} The address applies to this email only.` : text,
     warning: mayHaveArrived ? 'I accept that the recipient may get it twice' : undefined,
     run: ({ reason, to }) => request('POST', `${pathOf(order, email)}/send-again`, { key, reason, to, acceptDuplicate: mayHaveArrived }),
@@ -53,7 +53,7 @@ export function sendAgain(order, email, address = 'optional') {
  * @param {Email} [email]
  */
 export function correctAddress(order, email) {
-  if (email && (order.key || email.otherRecipient || email.redirected)) return sendAgain(order, email, 'required');
+  if (email && (order.key || email.otherRecipient || email.redirected)) return sendAgain(order, email, 'required', 'Correct the address');
   confirmAction({
     title: 'Correct the customer’s address', label: 'Correct and send', to: 'required', reason: 'optional',
     text: 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one. All later emails go there too.',

@@ -1,6 +1,7 @@
 // One email of an order: one sentence, one primary action and its history.
 import { button, element, link } from '../dom.js';
 import { logClues, shortTime } from '../format.js';
+import { isSupport } from '../session.js';
 import { confirmArrived, correctAddress, discard, markHandled, preview, sendAgain } from './actions.js';
 import { plainHistory, technicalDetails } from './history.js';
 import { orderUrl } from './route.js';
@@ -52,7 +53,7 @@ export function emailCard(order, email) {
   title.id = `title-${id}`;
   const facts = [email.otherRecipient && !email.resendOf && !email.copyOf && `To ${email.otherRecipient}`, attachmentsOf(email.attachments),
     (email.secret || email.private) && `${email.secret ? 'Secret' : 'Private'}: only the recipient sees its content`,
-    ...logClues(email)].filter(Boolean).join(' · ');
+    ...logClues(isSupport() ? { messageId: email.messageId } : email)].filter(Boolean).join(' · ');
   const deadLetter = email.deadLetter && element('span', '', element('span', 'support-only', String(email.deadLetter)),
       link(`Open dead letter ${email.deadLetter}`, `dead-letters/#${email.deadLetter}`, 'may-monitor'));
   const card = element('li', 'card email',
@@ -63,8 +64,8 @@ export function emailCard(order, email) {
       element('div', 'buttons', ...buttons(order, email)),
       plainHistory(steps),
       technicalDetails(`details-${id}`, [
-        ['Key', email.key], ['Event ID', email.id], ['State', email.state], ['Dead letter', deadLetter || null],
-        ['Waiting for', order.waits.filter(wait => wait.email === email.id).map(wait => wait.why).join('; ')]], steps));
+        ['Key', email.key], ['ID', order.key && order.orderId], ['Event ID', email.id], ['State', email.state], ['Dead letter', deadLetter || null],
+        ['Waiting for', !isSupport() && order.waits.filter(wait => wait.email === email.id).map(wait => wait.why).join('; ')]], steps));
   card.id = `email-${id}`;
   card.dataset.tone = toneOf(email);
   return card;

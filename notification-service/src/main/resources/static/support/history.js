@@ -13,8 +13,8 @@ export const plainHistory = steps => element('ol', 'steps',
  * @param {Parameters<typeof definitions>[0]} facts
  * @param {Step[]} steps
  */
-export function technicalDetails(id, facts, steps) {
-  const summary = element('summary', '', 'Details');
+export function technicalDetails(id, facts, steps, name = 'Details') {
+  const summary = element('summary', '', name);
   summary.id = `${id}-summary`;
   const details = element('details', 'technical', summary, definitions(facts), element('ol', 'steps',
       ...steps.map(({ at, text, detail }) => element('li', '', time(at), element('span', '', text, detail ? ` (${detail})` : '')))));

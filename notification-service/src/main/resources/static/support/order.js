@@ -1,5 +1,6 @@
 // One order, or one standalone email, with its emails.
 import { byId, messageOf } from '../dom.js';
+import { isSupport } from '../session.js';
 import { correctAddress, showAddress } from './actions.js';
 import { emailCard } from './email.js';
 import { plainHistory, technicalDetails } from './history.js';
@@ -62,8 +63,8 @@ function render(order) {
   byId('order-note').textContent = order.note ?? '';
   byId('no-emails').hidden = order.emails.length > 0;
   byId('emails').replaceChildren(...order.emails.map(email => emailCard(order, email)));
-  byId('order-history').replaceChildren(plainHistory(ownSteps),
-      technicalDetails('order-details', [[order.status ? 'Order ID' : 'ID', order.orderId], ['Verdict', order.verdict]], ownSteps));
+  byId('order-history').replaceChildren(plainHistory(ownSteps), order.key && ownSteps.length === 0 ? ''
+      : technicalDetails('order-details', [[order.status ? 'Order ID' : 'ID', order.orderId], ['Verdict', !isSupport() && order.verdict]], ownSteps, order.key ? 'Other details' : 'Details of the order'));
   byId('order-history-title').hidden = !ownSteps.some(step => step.plain);
   byId('order-body').hidden = false;
   markLinkedEmail();

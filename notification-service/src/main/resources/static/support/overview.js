@@ -1,6 +1,7 @@
 // The overview for operators and readers: the state of sending, and the open dead letters.
 import { byId, element } from '../dom.js';
 import { causeName } from '../format.js';
+import { isSupport } from '../session.js';
 import { loadBalance } from './balance.js';
 import { showChart } from './chart.js';
 import { duration } from './status.js';
@@ -32,7 +33,7 @@ function showDeadLetterCounts(causes) {
 
 /** @param {import('../live.js').Get} get */
 export async function loadOverview(get) {
-  if (document.body.dataset.role === 'SUPPORT') return;
+  if (isSupport()) return;
   await Promise.all([
     loadBalance(get), get('/provider').then(showProvider), get('/sent').then(showChart), get('/dead-letters/causes').then(showDeadLetterCounts)]);
 }

@@ -1,6 +1,7 @@
 // Shows the view that the URL names, and keeps it up to date.
 import { byId, notify } from '../dom.js';
 import { keepUpdated, refresh } from '../live.js';
+import { loadDays } from './days.js';
 import { closeOrder, loadOrder, openOrder } from './order.js';
 import { loadOverview } from './overview.js';
 import { loadAttentionCount, loadRecent, openRecent } from './recent.js';
@@ -53,5 +54,7 @@ followUrl();
 keepUpdated(async (get, background) => {
   if (route.view === 'order') return loadOrder(get);
   if (route.view === 'overview') return loadOverview(get);
-  return route.view === 'list' && !route.filter.q && Promise.all([loadRecent(get, background), loadAttentionCount(get)]);
+  if (route.view !== 'list' || route.filter.q) return;
+  await Promise.all([loadRecent(get, background), loadAttentionCount(get)]);
+  void loadDays(get); // the list's next update does not wait for it
 });

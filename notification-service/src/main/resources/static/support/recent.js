@@ -2,6 +2,7 @@
 import { byId, messageOf, typedById } from '../dom.js';
 import { plural } from '../format.js';
 import { refresh } from '../live.js';
+import { dayName, showDays } from './days.js';
 import { rejectedReport } from './report.js';
 import { NO_FILTER, goToList, listUrl } from './route.js';
 import { showRows, updateRows } from './rows.js';
@@ -48,7 +49,9 @@ export function openRecent(wanted) {
   offerKinds([filter.kind]);
   state.value = filter.state;
   kind.value = filter.kind;
+  if (filter.period.includes('/')) Object.assign(byId('filter-day'), { value: filter.period, text: dayName(filter.period), hidden: false });
   period.value = filter.period;
+  showDays(filter.period);
   byId('tab-all').ariaCurrent = filter.attention ? null : 'page';
   byId('tab-attention').ariaCurrent = filter.attention ? 'page' : null;
 }
@@ -64,9 +67,10 @@ function stateParameters() {
 
 function query() {
   const hours = PERIOD_HOURS[filter.period];
+  const [since = '', until = ''] = filter.period.includes('/') ? filter.period.split('/') : [];
   const parameters = {
     ...stateParameters(), kind: filter.kind, after: filter.after, limit: String(PAGE_SIZE),
-    since: hours ? new Date(Date.now() - hours * 3600000).toISOString() : '',
+    since: hours ? new Date(Date.now() - hours * 3600000).toISOString() : since, until,
   };
   return new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
 }
@@ -78,7 +82,7 @@ const mayBeInUse = () => byId('results').matches(':hover, :focus-within') || scr
 function emptyText() {
   if (filter.after) return 'There are no older emails.';
   if (filter.state || filter.kind || filter.period) return 'No email matches these filters.';
-  return filter.attention ? 'No email needs attention.' : 'No emails yet. They appear here as soon as the shop reports an order or requests an email.';
+  return filter.attention ? 'No email needs attention.' : 'No emails yet. They appear here as soon as the shop hands one to Kabar.';
 }
 
 /**
@@ -126,7 +130,7 @@ export async function loadRecent(get, background) {
     /** @type {EmailPage} */
     const page = await get('/emails?' + query());
     if (request !== latestRequest) return;
-    offerKinds(page.kinds);
+    offerKinds(page.storedKinds ?? page.kinds);
     const hasLinks = !byId('table').hidden || !byId('reports').hidden;
     if (!awaited && shownReports !== null && hasLinks && mayBeInUse()) offerPage(page);
     else showPage(page);
@@ -153,6 +157,7 @@ export async function loadAttentionCount(get) {
 }
 
 byId('filter').addEventListener('change', () => goToList({ ...filter, state: state.value, kind: kind.value, period: period.value, after: '' }));
+byId('days').addEventListener('change', ({ target }) => target instanceof HTMLInputElement && goToList({ ...NO_FILTER, period: target.value }));
 byId('show-new').addEventListener('click', () => {
   byId('list-title').focus();
   refresh();

@@ -4,7 +4,7 @@
  * @typedef {object} Filter an empty value does not restrict the list
  * @property {string} state
  * @property {string} kind
- * @property {string} period
+ * @property {string} period a name such as week, or two times with a slash between them
  * @property {string} attention
  * @property {string} after the cursor of an older page
  * @property {string} q the search text
@@ -62,4 +62,10 @@ export function goToList(filter, replace = false) {
   const hidden = filter.q.includes('@');
   history[replace ? 'replaceState' : 'pushState'](hidden ? { q: filter.q } : null, '', listUrl(hidden ? { ...filter, q: '' } : filter));
   dispatchEvent(new PopStateEvent('popstate'));
+}
+
+/** The same for a text that has turned out to be the beginning of an address. */
+export function hideSearchText() {
+  const route = currentRoute();
+  if (route.view === 'list') history.replaceState({ q: route.filter.q }, '', listUrl({ ...route.filter, q: '' }));
 }

@@ -16,7 +16,7 @@ const numberOf = ({ orderNumber, reference, key, orderId }) => orderNumber ?? re
 
 /** @param {ListedEmail} email */
 function newRow(email) {
-  const remark = email.resend || email.copy ? element('span', 'soft', email.copy ? ' (copy)' : ' (again)') : '';
+  const remark = email.resend || email.copy ? element('span', 'soft', email.copy ? ' (shop’s copy)' : ' (again)') : '';
   const row = element('tr', '', element('td', 'at', shortTime(email.at)), element('td', 'kind', kindName(email.kind), remark),
       element('td', 'subject', link('', orderUrl(email.orderId, email.id)), element('span', 'detail')), element('td', 'recipient'), element('td', 'situation'));
   row.id = rowId(email);
@@ -33,9 +33,10 @@ function fill(row, email) {
   row.dataset.shown = shown;
   row.querySelector('a')?.replaceChildren(email.message ? emailTitle(email) : numberOf(email));
   row.querySelector('.detail')?.replaceChildren(email.message && !email.private ? `${email.orderNumber ? 'Order' : 'Reference'} ${numberOf(email)}` : '');
-  row.querySelector('.recipient')?.replaceChildren(email.recipient ?? '');
+  row.querySelector('.recipient')?.replaceChildren(email.recipient ?? '', email.ccOrBcc ? element('span', 'detail', 'Cc or Bcc') : '');
   row.querySelector('.situation')?.replaceChildren(badge(email));
   row.classList.toggle('message', Boolean(email.message));
+  if (email.private) row.dataset.private = email.subject ? 'titled' : 'untitled';
   markAttention(row, email);
 }
 

@@ -3,7 +3,7 @@ import { byId, element, link, messageOf, typedById } from '../dom.js';
 import { UUID, plural } from '../format.js';
 import { request } from '../session.js';
 import { rejectedReport } from './report.js';
-import { NO_FILTER, currentRoute, goToList, orderUrl } from './route.js';
+import { NO_FILTER, currentRoute, goToList, hideSearchText, orderUrl } from './route.js';
 import { emailTitle, entry } from './words.js';
 
 /** @import { Match, SearchResult } from './types.js' */
@@ -33,11 +33,11 @@ function exactMatch({ matches, rejectedReports }, text) {
 }
 
 /** @param {Match} match */
-function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest }) {
+function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest }, remark = '') {
   const title = key ? emailTitle({ ...latest, kind, key }) : `Order ${orderNumber ?? id}`;
-  const facts = [latest?.resend ? `Sent again to ${latest.recipient ?? 'its recipient'}` : latest?.recipient ?? recipient,
+  const facts = [latest?.ccOrBcc && 'Cc or Bcc', latest?.resend ? `Sent again to ${latest.recipient ?? 'its recipient'}` : latest?.recipient ?? recipient,
     key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`,
-    matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key'];
+    matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key', remark];
   return entry(link(title, orderUrl(id, latest?.id)), element('div', 'soft', facts.filter(Boolean).join(' · ')), latest?.at ?? at, latest);
 }
 
@@ -45,12 +45,13 @@ function matchItem({ id, orderNumber, kind, key, reference, recipient, at, match
  * @param {SearchResult} result
  * @param {string} text
  */
-function outcomeOf({ matches, rejectedReports, more }, text) {
+function outcomeOf({ matches, rejectedReports, more, otherDomains, partialAddresses }, text) {
+  if (otherDomains?.length) return `Kabar has no email for “${text}”. These have the same name at another domain: a typing mistake, or another person. Check with the customer.`;
   if (more) return `The first ${plural(matches.length, 'result')}. Type more to narrow the search.`;
   const open = rejectedReports.length + matches.filter(match => match.latest?.needsAttention).length;
   if (matches.length > 0) return plural(matches.length + rejectedReports.length, 'result') + (open > 0 ? `, ${open} needing attention` : '');
-  if (rejectedReports.length > 0) return 'Kabar rejected the shop’s report, so no email was sent.';
-  return `Nothing matches “${text}”. Try the beginning of the order number, or the whole address.`;
+  if (rejectedReports.length > 0) return 'Kabar rejected the shop’s request, so no email was sent.';
+  return `Nothing matches “${text}”. Try the beginning of the order number, or ${partialAddresses ? 'the first three or more characters of the' : 'the whole'} address.`;
 }
 
 /**
@@ -72,7 +73,9 @@ export async function showSearch(text) {
   try {
     const result = await find(text);
     if (search !== latestSearch) return;
-    showOutcome(outcomeOf(result, text), [...result.matches.map(matchItem), ...result.rejectedReports.map(report => rejectedReport(report, () => showSearch(text)))]);
+    if (result.matches.some(match => match.matchedBy === 'ADDRESS')) hideSearchText();
+    showOutcome(outcomeOf(result, text), [...result.matches.map(match => matchItem(match)), ...result.rejectedReports.map(report => rejectedReport(report, () => showSearch(text))),
+      ...(result.otherDomains ?? []).map(match => matchItem(match, 'possibly another person’s'))]);
     byId('search-status').append(element('strong', 'on-its-way', 'A recent email may still be on its way from the shop to Kabar. Search again when the delay is over.'));
     return result;
   } catch (problem) {

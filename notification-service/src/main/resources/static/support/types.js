@@ -39,6 +39,7 @@
  * @property {number | null} deadLetter
  * @property {string | null} resendOf
  * @property {string | null} copyOf
+ * @property {boolean} ccOrBcc
  * @property {boolean} secret
  * @property {boolean} private
  * @property {boolean} redirected
@@ -65,6 +66,7 @@
  * @property {string | null} subject
  * @property {string} [recipient]
  * @property {boolean} copy
+ * @property {boolean} ccOrBcc
  * @property {boolean} resend
  * @property {string} situation
  * @property {string} label
@@ -72,8 +74,8 @@
  */
 
 /** @typedef {{id: number, canBeHandled?: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
-/** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, kinds: string[]}} EmailPage */
+/** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, kinds: string[], storedKinds?: string[]}} EmailPage */
 /** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean, latest?: ListedEmail}} Match */
-/** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean}} SearchResult */
+/** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean, otherDomains?: Match[], partialAddresses?: boolean}} SearchResult */
 
 export {};

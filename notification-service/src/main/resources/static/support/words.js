@@ -65,7 +65,7 @@ export function emailName(order, email) {
   const base = each => {
     const original = each.resendOf && order.emails.find(other => other.id === each.resendOf && !other.resendOf);
     const name = original ? emailName(order, original) : order.key && each.message ? kindName(each.kind) : emailTitle(each);
-    return name + (each.resendOf ? ', sent again' : each.copyOf ? ', shop’s copy' : '');
+    return name + (each.resendOf ? ', sent again' : each.copyOf ? ', shop’s copy' : each.ccOrBcc ? ', Cc or Bcc' : '');
   };
   const alike = order.emails.filter(each => each.resendOf === email.resendOf && base(each) === base(email));
   return base(email) + (alike.length > 1 ? ` (${alike.indexOf(email) + 1})` : '');

@@ -8,6 +8,7 @@ import com.github.tomakehurst.wiremock.http.Request;
 import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +53,12 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
                 email.event.has("private") ? null : email.message.path("subject").stringValue(null))
             .put("toCustomer", email.order != null && !email.event.has("otherRecipient"))
             .set("recipient", email.event.get("customerEmail")));
+  }
+
+  /** These emails are one message, which has only the first recipient in To. */
+  public void sameMessage(UUID main, UUID bcc) {
+    entries.get(main.toString()).put("messageId", main.toString());
+    entries.get(bcc.toString()).put("messageId", main.toString()).put("ccOrBcc", true);
   }
 
   public void corrected(UUID order, String address, Instant at) {
@@ -104,7 +111,9 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
     Object body =
         request.getUrl().startsWith("/search/recipients")
             ? recipients(request.queryParameter("ids").firstValue())
-            : matches(request.queryParameter("q").firstValue());
+            : search(
+                request.queryParameter("q").firstValue(),
+                request.getUrl().contains("partialAddresses=true"));
     return okJson(JSON.writeValueAsString(body)).build();
   }
 
@@ -116,7 +125,16 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
         "emails", known.stream().filter(entry -> entry.has("key")).toList());
   }
 
-  private Object matches(String text) {
+  /** The only other domain that it tries is gmial.com, for gmail.com. */
+  private Object search(String text, boolean partial) {
+    var result = new HashMap<>(matches(text));
+    if (partial && text.endsWith("@gmail.com")) {
+      result.put("otherDomains", matches(text.replace("@gmail", "@gmial")).get("matches"));
+    }
+    return result;
+  }
+
+  private Map<String, Object> matches(String text) {
     Map<String, String> fields =
         Map.of(
             "id",

@@ -63,6 +63,7 @@ class OperatorSecurity {
           get("/flow"),
           get("/emails"),
           get("/emails/attention"),
+          get("/emails/daily"),
           get("/search"),
           get("/orders"),
           get("/orders/*"),

@@ -28,9 +28,14 @@ public class OrderDirectory {
 
   private static final int IDS_PER_REQUEST = 100;
 
-  /** At most 20 matches, the exact ones first. */
+  /** At most 20 matches, the exact ones first. Version 0.6.0 omits the last two fields. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Matches(List<Match> matches, List<RejectedReport> rejectedReports, boolean more) {}
+  public record Matches(
+      List<Match> matches,
+      List<RejectedReport> rejectedReports,
+      boolean more,
+      @Nullable List<Match> otherDomains,
+      @Nullable Boolean partialAddresses) {}
 
   /** An order, or a requested email if it has a kind and a key. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -50,6 +55,8 @@ public class OrderDirectory {
   /** Omits unknown ids. An erased address is null. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Recipients(List<OrderRecipient> orders, List<EmailRecipient> emails) {
+
+    public static final Recipients NONE = new Recipients(List.of(), List.of());
 
     public Optional<OrderRecipient> order(UUID id) {
       return orders.stream().filter(each -> each.id().equals(id)).findFirst();
@@ -93,7 +100,9 @@ public class OrderDirectory {
       @Nullable String recipient,
       @Nullable Boolean message,
       @JsonProperty("private") @Nullable Boolean isPrivate,
-      @Nullable String subject) {
+      @Nullable String subject,
+      @Nullable Boolean ccOrBcc,
+      @Nullable String messageId) {
 
     /** Includes the characters that reverse the text after them. */
     private static final Pattern CONTROLS =
@@ -113,8 +122,9 @@ public class OrderDirectory {
   }
 
   /** Throws {@link OrderServiceException} with the status 400 if the text is invalid. */
-  public Matches search(String text) {
-    return client.list(Matches.class, SEARCH_TIMEOUT, "/search?q={text}", text);
+  public Matches search(String text, boolean partialAddresses) {
+    String path = "/search?q={text}&partialAddresses=" + partialAddresses;
+    return client.list(Matches.class, SEARCH_TIMEOUT, path, text);
   }
 
   /** Takes the ids of orders and the event ids of requested emails. */

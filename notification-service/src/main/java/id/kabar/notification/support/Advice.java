@@ -57,7 +57,7 @@ record Advice(String summary, List<EmailAction> actions) {
       case SENT ->
           email.wasDelayed()
               ? "It is delayed and the email provider keeps trying, so sending it again may deliver it twice."
-              : "The email provider accepted it, and has not reported a delivery or a problem.";
+              : "The email provider accepted it, and Kabar knows of neither a delivery nor a problem.";
       case DELIVERED -> "It was delivered to the recipient's mail server.";
       case ARRIVED -> email.confirmedBy() + " confirmed that it arrived.";
       case COMPLAINED -> "It arrived, and the recipient marked it as spam.";
@@ -91,7 +91,7 @@ record Advice(String summary, List<EmailAction> actions) {
       case RECORD_LOST ->
           "Kabar may have lost its records of this email in a restore or restart, so it may have arrived or never been sent";
       case REPORTED_AGAIN ->
-          "The shop reported it again with other details, and the first email may have arrived";
+          "The shop sent its data again with other details, and the first email may have arrived";
       case null, default -> "It may have arrived";
     };
   }

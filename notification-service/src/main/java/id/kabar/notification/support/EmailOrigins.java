@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * have the origin of the email that they repeat.
  *
  * @param attachments the request attachments, by event id
- * @param messages those whose subjects may be shown
  * @param full whether to show addresses unmasked, and the names of files
  */
 record EmailOrigins(
@@ -58,12 +57,8 @@ record EmailOrigins(
                 .toList());
   }
 
-  @Nullable String subjectOf(@Nullable OrderEvent event) {
-    return Optional.ofNullable(event)
-        .map(OrderEvent::eventId)
-        .flatMap(messages::email)
-        .map(OrderDirectory.EmailRecipient::shownSubject)
-        .orElse(null);
+  Optional<OrderDirectory.EmailRecipient> messageOf(@Nullable OrderEvent event) {
+    return Optional.ofNullable(event).map(OrderEvent::eventId).flatMap(messages::email);
   }
 
   String shown(String address) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.AttachmentSummary;
+import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.Progress;
@@ -54,6 +55,7 @@ record EmailStatus(
     @Nullable String key,
     boolean message,
     @Nullable String subject,
+    boolean ccOrBcc,
     @Nullable String otherRecipient,
     List<AttachmentSummary> attachments,
     boolean secret,
@@ -79,7 +81,8 @@ record EmailStatus(
     @Nullable String messageId,
     @Nullable Instant rowAt) {
 
-  static EmailStatus of(EmailFacts email, EmailOrigins origins, DeadLetterSummaries summaries) {
+  static EmailStatus of(
+      EmailFacts email, EmailOrigins origins, DeadLetterSummaries summaries, boolean subjects) {
     StoredEmail stored = email.stored();
     EmailOrigins.Origin origin =
         stored == null
@@ -88,13 +91,15 @@ record EmailStatus(
     Progress now = email.progress();
     Situation situation = email.situation();
     Advice advice = Advice.of(email);
+    var message = origins.messageOf(email.event());
     var unknown = email.openDeadLetter().filter(_ -> situation == Situation.OUTCOME_UNKNOWN);
     return new EmailStatus(
         email.id(),
         origin.kind(),
         origin.key(),
         email.isMessage(),
-        origins.subjectOf(email.event()),
+        message.filter(_ -> subjects).map(EmailRecipient::shownSubject).orElse(null),
+        !email.isCopy() && message.map(EmailRecipient::ccOrBcc).orElse(false),
         origin.otherRecipient(),
         origin.attachments(),
         email.isSecret(),

@@ -77,7 +77,7 @@ class Histories {
     HistorySubject subject = null;
     OrderActivity activity = OrderActivity.NONE;
     Map<UUID, List<AttachmentSummary>> attachments = new HashMap<>();
-    var messages = new OrderDirectory.Recipients(List.of(), List.of());
+    var messages = OrderDirectory.Recipients.NONE;
     String note;
     boolean unknown = false;
     try {
@@ -89,9 +89,7 @@ class Histories {
         }
       }
       note = subject.order() == null ? null : noteOn(subject.order(), activity.events());
-      if (subjects) {
-        messages = directory.recipients(idsOfMessages(activity));
-      }
+      messages = directory.recipients(idsOfMessages(activity));
     } catch (OrderServiceException e) {
       note = "Subjects cannot be shown: " + e.getMessage();
     } catch (OrderLookupFailed e) {
@@ -109,7 +107,7 @@ class Histories {
     var origins = new EmailOrigins(events, records, attachments, messages, kinds, full);
     List<EmailStatus> emails =
         statuses.facts(activity, records, attachments).stream()
-            .map(email -> EmailStatus.of(email, origins, summaries))
+            .map(email -> EmailStatus.of(email, origins, summaries, subjects))
             .toList();
     List<Step> steps = Timeline.of(order, activity, records, origins);
     List<Wait> waits = waits(order, emails, records);

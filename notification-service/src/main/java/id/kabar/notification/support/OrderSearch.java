@@ -148,6 +148,7 @@ class OrderSearch {
         emails.stream()
             .sorted(Comparator.comparing(RequestedEmail::createdAt).reversed())
             .map(it -> FoundEmail.of(it, latest.get(it.id())))
+            .sorted(Comparator.comparing(it -> it.latest() != null && it.latest().ccOrBcc()))
             .toList(),
         rejected,
         others);
@@ -155,7 +156,7 @@ class OrderSearch {
 
   private List<RejectedReport> rejectedReports(String text) {
     try {
-      return directory.search(text).rejectedReports();
+      return directory.search(text, false).rejectedReports();
     } catch (OrderServiceException e) {
       if (e.status() == 400) { // no report has such a text
         return List.of();

@@ -99,7 +99,7 @@ class SupportProblems {
       case EVENT_MISSING ->
           conflict(
               "event-missing",
-              "This email's event was lost. Reconciliation recovers it automatically, so sending it again would cause a duplicate. If it stays missing, `kabar reconcile` shows why.");
+              "This email's event was lost. Kabar recovers it automatically, so sending it again would cause a duplicate. If it stays missing, ask an operator to run `kabar reconcile`.");
       case PENDING ->
           conflict(
               "email-under-way",

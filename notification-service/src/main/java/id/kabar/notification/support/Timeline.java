@@ -87,7 +87,7 @@ final class Timeline {
     } else if (EventTypes.isRequested(type)) {
       add(at, "REQUESTED", nameOf(origin.kind()) + " requested", id, null, "Requested by the shop");
     } else {
-      add(at, "EVENT", origin.kind() + " recorded", id, type, "Reported by the shop");
+      add(at, "EVENT", origin.kind() + " recorded", id, type, "Received from the shop");
     }
   }
 
@@ -111,18 +111,18 @@ final class Timeline {
         report.lastAt(),
         "REPORT_REJECTED",
         report.kind()
-            + " report"
+            + " request"
             + suffix(" ", report.reference())
             + " rejected: "
             + report.detail(),
         null,
-        "rejected report "
+        "rejection "
             + report.id()
             + ", HTTP "
             + report.status()
             + ", attempts: "
             + report.attempts(),
-        "Kabar rejected the shop's " + report.kind() + " report, so it caused no email");
+        "Kabar rejected the " + report.kind() + " data from the shop, so no email was sent for it");
   }
 
   private void loss(OrderRecords.Loss loss) {
@@ -185,6 +185,11 @@ final class Timeline {
         "Accepted by the email provider");
     for (String warning : requireNonNullElse(email.warnings(), "").lines().toList()) {
       add(email.sentAt(), "WARNING", "warning: " + warning, id, null, "Warning: " + warning);
+    }
+    if (email.senderReplaced()) {
+      String text = "sender replaced: the shop's application used an address that is not allowed";
+      String fix = "to keep it, an operator adds it to email.allowed-senders";
+      add(email.sentAt(), "SENDER_REPLACED", text, id, fix, null);
     }
     add(email.expiredAt(), "EXPIRED", name + " expired", id, null, "Expired");
     add(

@@ -107,7 +107,7 @@ class LostOrderIT extends RunningService {
     publish(reportedAgain, OrderService.WITHHELD);
 
     awaitDeadLetter(event, "OPEN OUTCOME_UNKNOWN");
-    assertThat(get("/orders/" + reportedAgain).toString()).contains("The shop reported it again");
+    assertThat(get("/orders/" + reportedAgain).toString()).contains("The shop sent its data again");
     String replay = "/dead-letters/" + idOf(event) + "/replay";
     post(replay, null).expect(409);
     if (action.equals("replay")) {

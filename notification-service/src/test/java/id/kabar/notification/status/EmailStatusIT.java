@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -118,6 +119,26 @@ class EmailStatusIT {
     assertThat(deadLetters.countNeedingPerson())
         .isEqualTo(row.nextActor() == NextActor.PERSON ? 1 : 0);
     assertThat(outcome()).as("outcome").isEqualTo(row.outcome());
+  }
+
+  @ParameterizedTest
+  @MethodSource("rows")
+  void chartCountsAnEmailAsTheListShowsIt(Row row) {
+    given(row);
+    store.run(
+        """
+        update processed_event set received_at = '2026-12-01T00:00Z';
+        update dead_letter set email_received_at = '2026-12-01T00:00Z'
+        """);
+
+    assertThat(list.countsOn(LocalDate.of(2026, 11, 30))).containsExactly(0L, 0L);
+    assertThat(list.countsOn(LocalDate.of(2026, 12, 1)))
+        .isEqualTo(
+            switch (row.situation()) {
+              case SENT, DELIVERED, ARRIVED, COMPLAINED -> List.of(1L, 0L);
+              case WAITING, ERASED, PRUNED -> List.of(0L, 0L);
+              default -> List.of(0L, 1L);
+            });
   }
 
   @Test

@@ -10,6 +10,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Support can help with a message that the shop has written, and cannot take over an account. */
@@ -174,6 +176,86 @@ class MessageHistoryIT extends ServiceWithWebhooks {
                             .at("/otherRejectedReports/0/emailReference")
                             .asString())
                     .isEqualTo(reference));
+  }
+
+  @Test
+  void readerIsNotOfferedOtherDomains() {
+    GivenRequestedEmail mistyped = GivenRequestedEmail.message(null, LINK);
+    mistyped.event.put("customerEmail", resendId + "@gmial.com");
+    ORDERS.requested(mistyped);
+    String search = "/search?partialAddresses=true&q=" + resendId + "@gmail.com";
+
+    assertThat(
+            anonymous()
+                .as("agent", "secret")
+                .get(search)
+                .at("/otherDomains/0/recipient")
+                .asString())
+        .endsWith("***@gmial.com");
+    assertThat(anonymous().as("tamu", "look").get(search).get("otherDomains")).isEmpty();
+  }
+
+  @Test
+  void bccRecipientIsMarkedAndFollowsTheMainOne() {
+    GivenRequestedEmail main = published(GivenRequestedEmail.message(reference, LINK));
+    awaitSent(main.eventId);
+    UUID between = records().paid();
+    awaitSent(between);
+    GivenRequestedEmail bcc = published(GivenRequestedEmail.message(reference, LINK));
+    awaitSent(bcc.eventId);
+    ORDERS.directory().sameMessage(main.eventId, bcc.eventId);
+
+    assertThat(get("/emails").findValuesAsString("id"))
+        .map(UUID::fromString)
+        .containsSequence(between, main.eventId, bcc.eventId);
+    for (String search : List.of("/search?q=", "/orders?orderNumber=")) {
+      JsonNode found = get(search + reference);
+      assertThat(found.findValuesAsString("ccOrBcc")).containsExactly("false", "true");
+      assertThat(found.findValuesAsString("copy")).containsOnly("false");
+    }
+    assertThat(
+            anonymous()
+                .as("tamu", "look")
+                .get("/orders/" + bcc.id)
+                .at("/emails/0/ccOrBcc")
+                .asBoolean())
+        .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"From: z0ne@localhost, 1", "Subject: No sender, 0"})
+  void replacedSenderIsADetailWithoutTheAddressAndNoWarning(String header, int steps) {
+    GivenRequestedEmail message = GivenRequestedEmail.mime("ani@example.com");
+    ORDERS.requested(message);
+    ORDERS.files().mime(message.eventId, header + "\r\nTo: ani@example.com\r\n\r\nHi\r\n");
+    message.publishTo(records());
+    awaitSent(message.eventId);
+
+    JsonNode history = get("/orders/" + message.id + "?full=true");
+
+    assertThat(history.toString()).doesNotContain("WARNING", "z0ne");
+    assertThat(history.get("steps"))
+        .filteredOn(step -> step.get("step").asString().equals("SENDER_REPLACED"))
+        .hasSize(steps)
+        .allMatch(
+            step ->
+                step.get("plain").isNull() && step.toString().contains("email.allowed-senders"));
+  }
+
+  @Test
+  void deadLetterHasTheSubjectExceptForAReader() {
+    GivenRequestedEmail receipt = published(GivenRequestedEmail.message(reference, LINK));
+    awaitSent(receipt.eventId);
+    operator().post(pathOf(receipt) + "/send-again", Map.of("key", resendId));
+    awaitSent(resendId);
+    report("r" + resendId, "bounced", messageOf(resendId));
+    awaitDeadLetter(resendId, "OPEN BOUNCED");
+
+    for (String view :
+        List.of("/dead-letters?orderId=" + receipt.id, "/dead-letters/" + idOf(resendId))) {
+      assertThat(get(view).findValue("subject")).isEqualTo(receipt.message.get("subject"));
+      assertThat(anonymous().as("tamu", "look").get(view).findValue("subject").isNull()).isTrue();
+    }
   }
 
   @Test

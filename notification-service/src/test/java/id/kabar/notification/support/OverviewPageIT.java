@@ -88,7 +88,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.shows("#rejected", "the payment of <b>INV/404");
     browser.click("#rejected a");
 
-    browser.shows("#search-status", "Kabar rejected the shop’s report");
+    browser.shows("#search-status", "Kabar rejected the shop’s request");
     browser.click("#matches summary");
     browser.shows("#matches", "totalAmount is required");
   }

@@ -76,11 +76,14 @@ class DeadLetterController {
       @RequestParam @Nullable Instant until,
       @RequestParam @Nullable Boolean copies,
       @RequestParam @Nullable Long after,
-      @RequestParam(defaultValue = "50") int limit) {
+      @RequestParam(defaultValue = "50") int limit,
+      HttpServletRequest request) {
     Problems.within("limit", limit, MAX_PAGE_SIZE);
     var filter = new DeadLetterFilter(cause, state, orderId, kind, since, until, null, copies);
     List<DeadLetter> found = queries.list(filter, after, limit);
-    return new Page(summaries.of(found), found.size() < limit ? null : found.getLast().id());
+    return new Page(
+        summaries.of(found, Problems.maySeeCustomerData(request)),
+        found.size() < limit ? null : found.getLast().id());
   }
 
   @Operation(operationId = "countDeadLetters", summary = "Count dead letters by cause and state")
@@ -123,7 +126,7 @@ class DeadLetterController {
     DeadLetterContent content = queries.content(id);
     Refusal refusal = deadLetter.refusal();
     return new Whole(
-        summaries.of(deadLetter),
+        summaries.of(List.of(deadLetter), Problems.maySeeCustomerData(request)).getFirst(),
         full ? content.whole() : content.masked(),
         content.payload() == null ? 0 : content.payload().length,
         full ? content.headersAsText() : null,

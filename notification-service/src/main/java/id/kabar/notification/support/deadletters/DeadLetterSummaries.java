@@ -12,14 +12,17 @@ import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RequestedEmail;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
+import id.kabar.notification.support.list.EmailRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,13 +44,19 @@ public class DeadLetterSummaries {
   private final EmailKinds kinds;
   private final OrderService orders;
   private final Templates templates;
+  private final EmailRows rows;
 
   DeadLetterSummaries(
-      DeadLetterQueries queries, EmailKinds kinds, OrderService orders, Templates templates) {
+      DeadLetterQueries queries,
+      EmailKinds kinds,
+      OrderService orders,
+      Templates templates,
+      EmailRows rows) {
     this.queries = queries;
     this.kinds = kinds;
     this.orders = orders;
     this.templates = templates;
+    this.rows = rows;
   }
 
   /** What to search a mail server's log for; only for an unknown outcome of this event. */
@@ -55,11 +64,7 @@ public class DeadLetterSummaries {
     return fromPayload(deadLetter).messageId();
   }
 
-  DeadLetterSummary of(DeadLetter deadLetter) {
-    return of(List.of(deadLetter)).getFirst();
-  }
-
-  List<DeadLetterSummary> of(List<DeadLetter> page) {
+  List<DeadLetterSummary> of(List<DeadLetter> page, boolean subjects) {
     List<DeadLetterSummary> summaries = new ArrayList<>();
     int lookups = 0;
     for (DeadLetter deadLetter : page) {
@@ -76,6 +81,16 @@ public class DeadLetterSummaries {
         }
       }
       summaries.add(withRecipientOfCopy(summary));
+    }
+    try {
+      var requests =
+          rows.requestsOf(
+              summaries.stream()
+                  .filter(it -> it.key() != null || EventTypes.isRequested(it.letter().type()))
+                  .flatMap(it -> Stream.ofNullable(it.letter().eventId())));
+      summaries.replaceAll(it -> it.withTitle(requests.get(it.letter().eventId()), subjects));
+    } catch (OrderServiceException e) {
+      log.debug("Listing dead letters without the titles of their messages", e);
     }
     return summaries;
   }
@@ -115,7 +130,8 @@ public class DeadLetterSummaries {
           false,
           MaskedAddress.of(email.to()),
           known.messageId(),
-          known.mayHaveArrived());
+          known.mayHaveArrived(),
+          null);
     }
     Order order = orders.order(aggregate);
     return new DeadLetterSummary(
@@ -127,7 +143,8 @@ public class DeadLetterSummaries {
         false,
         requested ? null : MaskedAddress.of(order.customerEmail()),
         known.messageId(),
-        known.mayHaveArrived());
+        known.mayHaveArrived(),
+        null);
   }
 
   private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
@@ -150,7 +167,8 @@ public class DeadLetterSummaries {
         mayHaveArrived || deadLetter.cause() == Cause.OUTCOME_UNKNOWN
             ? messageId(deadLetter, event.content(), kinds.brandOf(type, event))
             : null,
-        mayHaveArrived);
+        mayHaveArrived,
+        null);
   }
 
   /** A repeated report was mailed under the id of the other event, if at all. */

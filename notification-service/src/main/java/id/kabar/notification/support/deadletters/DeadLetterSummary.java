@@ -1,7 +1,9 @@
 package id.kabar.notification.support.deadletters;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param messageId what to search a mail server's log for; only for an unknown outcome of this
  *     event
  * @param mayHaveArrived whether it is open and the provider may have accepted its email
+ * @param message what names a message in the list of emails; null if that is not known
  */
 record DeadLetterSummary(
     @JsonUnwrapped DeadLetter letter,
@@ -25,10 +28,45 @@ record DeadLetterSummary(
     boolean copy,
     @Nullable String customer,
     @Nullable String messageId,
-    boolean mayHaveArrived) {
+    boolean mayHaveArrived,
+    @Nullable MessageTitle message) {
+
+  record MessageTitle(
+      @Nullable String subject, @JsonProperty("private") boolean isPrivate, boolean ccOrBcc) {}
+
+  DeadLetterSummary withTitle(@Nullable EmailRecipient request, boolean subjects) {
+    if (request == null || !Boolean.TRUE.equals(request.message())) {
+      return this;
+    }
+    var title =
+        new MessageTitle(
+            subjects ? request.shownSubject() : null,
+            Boolean.TRUE.equals(request.isPrivate()),
+            !copy && Boolean.TRUE.equals(request.ccOrBcc()));
+    return new DeadLetterSummary(
+        letter,
+        kind,
+        key,
+        standalone,
+        orderNumber,
+        copy,
+        customer,
+        messageId,
+        mayHaveArrived,
+        title);
+  }
 
   DeadLetterSummary asCopyTo(@Nullable String recipient) {
     return new DeadLetterSummary(
-        letter, kind, key, standalone, orderNumber, true, recipient, messageId, mayHaveArrived);
+        letter,
+        kind,
+        key,
+        standalone,
+        orderNumber,
+        true,
+        recipient,
+        messageId,
+        mayHaveArrived,
+        message);
   }
 }

@@ -6,9 +6,11 @@ import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.notification.support.list.EmailsPerDay.Day;
 import id.kabar.notification.support.list.FoundRows.Found;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.DataClassRowMapper;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.stereotype.Component;
 
 /** Narrows the stored emails to those that can match a filter, by reading indexes in order. */
@@ -31,6 +34,7 @@ class Candidates {
   private static final String CANDIDATES = SqlFile.read(Candidates.class, "candidates.sql");
 
   private static final String LATEST = SqlFile.read(Candidates.class, "latest-emails.sql");
+  private static final String COUNT_DAY = SqlFile.read(Candidates.class, "count-day.sql");
   private static final String UNREADABLE =
       "select from dead_letter where email_received_at is null and state = 'OPEN' limit 1";
 
@@ -107,6 +111,16 @@ class Candidates {
             "type", EventTypes.REQUESTED,
             "retention", settings.ledger().retention().toString()),
         new DataClassRowMapper<>(Candidate.class));
+  }
+
+  Day count(OffsetDateTime since, OffsetDateTime until, List<String> types) {
+    Map<String, Object> parameters = new HashMap<>(rules.parameters());
+    parameters.putAll(
+        Map.of("since", since, "until", until, "types", types.toArray(String[]::new)));
+    RowMapper<Day> day =
+        (row, _) ->
+            new Day(since.toLocalDate(), since, until, row.getLong("sent"), row.getLong("failed"));
+    return statements.query(COUNT_DAY, parameters, day).getFirst();
   }
 
   private Map<String, Object> parameters(

@@ -16,13 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param note what this page lacks, and why
  * @param rejectedReports on the first page of what needs attention
  * @param kinds the names by which the list can be filtered
+ * @param storedKinds those of them that a stored email has
  */
 public record EmailPage(
     List<ListedEmail> emails,
     @Nullable String next,
     @Nullable String note,
     @Nullable List<OpenReport> rejectedReports,
-    List<String> kinds) {
+    List<String> kinds,
+    List<String> storedKinds) {
 
   /**
    * One row of the list.
@@ -53,5 +55,6 @@ public record EmailPage(
       NextActor nextActor,
       boolean needsAttention,
       boolean copy,
+      boolean ccOrBcc,
       boolean resend) {}
 }

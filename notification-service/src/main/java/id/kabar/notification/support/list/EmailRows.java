@@ -18,11 +18,15 @@ import id.kabar.notification.support.list.Candidates.Candidate;
 import id.kabar.notification.support.list.EmailPage.ListedEmail;
 import id.kabar.notification.support.list.EmailSelection.Selected;
 import id.kabar.support.database.SqlFile;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.stereotype.Component;
@@ -32,12 +36,32 @@ import org.springframework.stereotype.Component;
  * not stored, so an erasure has nothing more to remove.
  */
 @Component
-class EmailRows {
+public class EmailRows {
 
   private static final String DISPATCHES = SqlFile.read(EmailRows.class, "dispatches.sql");
 
   /** With a failure, the emails lack what order-service knows. */
-  record Rows(List<ListedEmail> emails, @Nullable String failure) {}
+  record Rows(List<ListedEmail> emails, Recipients recipients, @Nullable String failure) {
+
+    /** Moves each Cc or Bcc recipient of a message below its last recipient in To. */
+    List<ListedEmail> withMainRecipientsFirst() {
+      Map<String, Integer> mainRows = new HashMap<>();
+      emails.stream()
+          .filter(it -> !it.ccOrBcc())
+          .forEach(it -> mainRows.put(messageOf(it), emails.indexOf(it)));
+      Comparator<ListedEmail> byPlace =
+          Comparator.comparing(
+              it ->
+                  Math.max(
+                      emails.indexOf(it),
+                      it.ccOrBcc() ? mainRows.getOrDefault(messageOf(it), 0) : 0));
+      return emails.stream().sorted(byPlace.thenComparing(ListedEmail::ccOrBcc)).toList();
+    }
+
+    private String messageOf(ListedEmail row) {
+      return recipients.email(row.id()).map(EmailRecipient::messageId).orElse(row.id().toString());
+    }
+  }
 
   private final QueueStatements statements;
   private final OrderDirectory orders;
@@ -50,7 +74,7 @@ class EmailRows {
   }
 
   Rows of(List<Selected> emails, boolean subjects) {
-    Map<UUID, Dispatch> dispatches = dispatchesOf(emails);
+    Map<UUID, Dispatch> dispatches = dispatchesOf(emails.stream().map(it -> it.email().eventId()));
     Set<UUID> ids = new LinkedHashSet<>();
     for (Selected each : emails) {
       Candidate email = each.email();
@@ -59,36 +83,41 @@ class EmailRows {
         ids.add(requireNonNull(dispatches.get(email.eventId())).originalId());
       }
     }
+    Recipients recipients = Recipients.NONE;
+    String failure = null;
     try {
-      return new Rows(rows(emails, dispatches, orders.recipients(ids), subjects), null);
+      recipients = orders.recipients(ids);
     } catch (OrderServiceException e) {
-      return new Rows(
-          rows(emails, dispatches, new Recipients(List.of(), List.of()), subjects), e.getMessage());
+      failure = e.getMessage();
     }
+    List<ListedEmail> rows = new ArrayList<>();
+    for (Selected each : emails) {
+      Dispatch dispatch = requireNonNull(dispatches.get(each.email().eventId()));
+      rows.add(row(each, dispatch, recipients, subjects));
+    }
+    return new Rows(rows, recipients, failure);
   }
 
-  private Map<UUID, Dispatch> dispatchesOf(List<Selected> emails) {
-    UUID[] ids = emails.stream().map(each -> each.email().eventId()).toArray(UUID[]::new);
+  /**
+   * Returns, by event id, the request whose content each email has. Throws {@link
+   * OrderServiceException}.
+   */
+  public Map<UUID, EmailRecipient> requestsOf(Stream<UUID> emails) {
+    var dispatches = dispatchesOf(emails.distinct()).values();
+    Recipients found = orders.recipients(dispatches.stream().map(Dispatch::originalId).toList());
+    Map<UUID, EmailRecipient> requests = new HashMap<>();
+    for (Dispatch each : dispatches) {
+      found.email(each.originalId()).ifPresent(it -> requests.put(each.eventId(), it));
+    }
+    return requests;
+  }
+
+  private Map<UUID, Dispatch> dispatchesOf(Stream<UUID> emails) {
+    UUID[] ids = emails.toArray(UUID[]::new);
     return statements
         .query(DISPATCHES, Map.of("emails", ids), new DataClassRowMapper<>(Dispatch.class))
         .stream()
         .collect(toMap(Dispatch::eventId, identity()));
-  }
-
-  private List<ListedEmail> rows(
-      List<Selected> emails,
-      Map<UUID, Dispatch> dispatches,
-      Recipients recipients,
-      boolean subjects) {
-    return emails.stream()
-        .map(
-            each ->
-                row(
-                    each,
-                    requireNonNull(dispatches.get(each.email().eventId())),
-                    recipients,
-                    subjects))
-        .toList();
   }
 
   private ListedEmail row(
@@ -121,6 +150,7 @@ class EmailRows {
         selected.nextActor(),
         selected.nextActor() == NextActor.PERSON,
         copy,
+        !copy && request != null && Boolean.TRUE.equals(request.ccOrBcc()),
         dispatch.resend());
   }
 

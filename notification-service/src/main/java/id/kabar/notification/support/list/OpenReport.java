@@ -48,11 +48,11 @@ record OpenReport(
     String subject =
         switch (report.kind()) {
           case "payment", "cancellation", "refund", "shipment" ->
-              "The shop reported a " + report.kind();
-          case "order", "confirmation" -> "The shop reported an order";
-          case "correction" -> "The shop reported a new address";
+              "The shop told Kabar of a " + report.kind();
+          case "order", "confirmation" -> "The shop told Kabar of an order";
+          case "correction" -> "The shop told Kabar of a new address";
           case "email" -> "The shop requested an email";
-          default -> "The shop sent a report";
+          default -> "The shop sent a request";
         };
     String fault =
         switch (report.status()) {

@@ -16,11 +16,14 @@ class RecentController {
   private final RecentEmails emails;
   private final TextSearch search;
   private final Attention attention;
+  private final EmailsPerDay perDay;
 
-  RecentController(RecentEmails emails, TextSearch search, Attention attention) {
+  RecentController(
+      RecentEmails emails, TextSearch search, Attention attention, EmailsPerDay perDay) {
     this.emails = emails;
     this.search = search;
     this.attention = attention;
+    this.perDay = perDay;
   }
 
   @Operation(operationId = "listEmails", summary = "List emails, the newest first")
@@ -47,6 +50,12 @@ class RecentController {
   @GetMapping("/emails/attention")
   Attention.Count attention() {
     return attention.count();
+  }
+
+  @Operation(summary = "Count sent and failed emails per day")
+  @GetMapping("/emails/daily")
+  EmailsPerDay.DailyCounts countEmailsPerDay() {
+    return perDay.counts();
   }
 
   @Operation(

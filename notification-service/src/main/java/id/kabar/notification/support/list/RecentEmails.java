@@ -40,7 +40,8 @@ class RecentEmails {
   EmailPage page(EmailFilter filter, @Nullable Position after, int limit, boolean subjects) {
     List<String> stored = candidates.storedTypes();
     Set<String> names = new TreeSet<>(kinds.names());
-    stored.forEach(type -> names.add(kinds.nameOf(type)));
+    List<String> storedKinds = stored.stream().map(kinds::nameOf).distinct().sorted().toList();
+    names.addAll(storedKinds);
     Position start =
         after != null && after.at().isBefore(filter.until())
             ? after
@@ -66,11 +67,12 @@ class RecentEmails {
       }
     }
     return new EmailPage(
-        found.emails(),
+        found.withMainRecipientsFirst(),
         selected.next() == null ? null : selected.next().cursor(),
         notes.isEmpty() ? null : String.join(" ", notes),
         reports,
-        List.copyOf(names));
+        List.copyOf(names),
+        storedKinds);
   }
 
   /** The name of a type whose plugin was removed is the type itself. */
@@ -91,11 +93,11 @@ class RecentEmails {
                 + open.reports().size()
                 + " of "
                 + open.open()
-                + " rejected reports are listed.");
+                + " rejected requests are listed.");
       }
       return open.reports().stream().map(OpenReport::of).toList();
     } catch (OrderServiceException e) {
-      notes.add("Rejected reports cannot be shown: " + e.getMessage() + ".");
+      notes.add("Rejected requests cannot be shown: " + e.getMessage() + ".");
       return List.of();
     }
   }

@@ -1,6 +1,7 @@
 package id.kabar.notification.support.list;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
@@ -10,6 +11,7 @@ import id.kabar.notification.support.list.EmailPage.ListedEmail;
 import id.kabar.notification.support.list.FoundRows.Found;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,8 +38,15 @@ class TextSearch {
    * The exact matches come first.
    *
    * @param more whether a longer text would find further matches
+   * @param otherDomains if an address has no match: those of its name, possibly another person's
+   * @param partialAddresses false if only whole addresses were compared
    */
-  record SearchResult(List<SearchMatch> matches, List<OpenReport> rejectedReports, boolean more) {}
+  record SearchResult(
+      List<SearchMatch> matches,
+      List<OpenReport> rejectedReports,
+      boolean more,
+      List<SearchMatch> otherDomains,
+      boolean partialAddresses) {}
 
   /**
    * An order, or a requested email if it has a kind and a key. Its id leads to its history.
@@ -84,31 +93,43 @@ class TextSearch {
     this.rows = rows;
   }
 
-  SearchResult find(String text, boolean subjects) {
+  /** Without the right to see customer data, a caller must not spell out a masked address. */
+  SearchResult find(String text, boolean customerData) {
     if (text.isBlank() || text.length() > MAX_LENGTH) { // a longer one may not fit into a URL
       throw invalid();
     }
-    OrderDirectory.Matches found = search(text);
+    OrderDirectory.Matches found = search(text, customerData);
     if (found.matches().isEmpty()) { // order-service does not know the ids of resends and copies
-      found = orderOfEmail(text).map(order -> search(order.toString())).orElse(found);
+      found = orderOfEmail(text).map(order -> search(order.toString(), customerData)).orElse(found);
     }
+    return new SearchResult(
+        describe(found.matches(), customerData),
+        found.rejectedReports().stream().map(OpenReport::of).toList(),
+        found.more(),
+        describe(requireNonNullElse(found.otherDomains(), List.of()), customerData),
+        Boolean.TRUE.equals(found.partialAddresses()));
+  }
+
+  private List<SearchMatch> describe(List<OrderDirectory.Match> matches, boolean subjects) {
     List<Found> emails =
-        found.matches().stream()
+        matches.stream()
             .filter(it -> it.eventId() != null)
             .map(
                 it ->
                     new Found(it.id(), requireNonNull(it.eventId()), it.orderId(), it.createdAt()))
             .toList();
     var latest = rows.of(emails, subjects);
-    return new SearchResult(
-        found.matches().stream().map(it -> SearchMatch.of(it, latest.get(it.id()))).toList(),
-        found.rejectedReports().stream().map(OpenReport::of).toList(),
-        found.more());
+    return matches.stream()
+        .map(it -> SearchMatch.of(it, latest.get(it.id())))
+        .sorted(
+            Comparator.comparing((SearchMatch it) -> !it.exact())
+                .thenComparing(it -> it.latest() != null && it.latest().ccOrBcc()))
+        .toList();
   }
 
-  private OrderDirectory.Matches search(String text) {
+  private OrderDirectory.Matches search(String text, boolean partialAddresses) {
     try {
-      return orders.search(text);
+      return orders.search(text, partialAddresses);
     } catch (OrderServiceException e) {
       throw e.status() == 400
           ? invalid()

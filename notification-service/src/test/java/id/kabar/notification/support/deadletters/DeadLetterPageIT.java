@@ -138,7 +138,7 @@ class DeadLetterPageIT extends RunningService {
         "#letter-" + idOf(events.getFirst()),
         "<"
             + events.getFirst()
-            + "@kabar.id> together with the recipient, because the copies of an email share it · Row of");
+            + "@kabar.id> together with the recipient, because all recipients of a message share it · Row of");
     assertThat(browser.all("#letters .check:not([hidden])")).hasSize(3);
     assertThat(browser.isVisible("main .main")).isFalse();
     assertThat(browser.fitsTheWidth()).isTrue();

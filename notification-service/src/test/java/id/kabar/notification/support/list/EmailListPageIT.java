@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.WebElement;
+import tools.jackson.databind.JsonNode;
 
 /** The support page's list and search, in a browser. */
 @Tag("slow")
@@ -233,6 +234,10 @@ class EmailListPageIT extends ServiceWithWebhooks {
         .doesNotContain(SITE);
     browser.click("#emails summary");
     browser.shows("#emails", SITE);
+    assertThat(browser.all("#order summary")).hasSize(1);
+    browser.click("#emails .correct-address");
+    browser.shows("#act-title", "Correct the address");
+    browser.click("#act-cancel");
     browser.click("#order-related");
     browser.shows("#search-status", "3 results");
   }
@@ -282,6 +287,72 @@ class EmailListPageIT extends ServiceWithWebhooks {
         .containsExactly("{\"requestedBy\":\"agent\"}");
     assertThat(one(String.class, "select operator from dead_letter_audit where action = 'DISMISS'"))
         .isEqualTo("agent");
+  }
+
+  @Test
+  void dayOfTheChartListsItsEmails() throws IOException {
+    UUID today = records().paid();
+    paidOrder(event);
+    awaitSent(today);
+    awaitSent(event);
+    jdbc.sql(
+            "update processed_event set received_at = now() - interval '480 hours' where event_id = ?")
+        .param(event)
+        .update();
+    String day =
+        one(
+            String.class,
+            "select to_char(received_at at time zone 'UTC', 'YYYY-MM-DD') from processed_event where event_id = ?",
+            event);
+    open("");
+
+    browser.click("#days [value^='" + day + "']");
+    browser.open(browser.url());
+
+    browser.find("#days :checked");
+    browser.shows("#row-" + event, "Sent");
+    assertThat(browser.isVisible("#row-" + today)).isFalse();
+    assertThat(browser.text("#days-total")).startsWith(browser.text("#filter-period :checked"));
+    browser.assertAccessible("day");
+  }
+
+  @Test
+  void filterOffersOnlyTheKindsThatAreStored() {
+    awaitSent(records().paid());
+    JsonNode page = get("/emails");
+
+    open("");
+
+    assertThat(page.get("storedKinds").toString()).contains("receipt");
+    assertThat(browser.all("#filter-kind option:not([value=''])"))
+        .hasSize(page.get("storedKinds").size())
+        .hasSizeLessThan(page.get("kinds").size());
+  }
+
+  @Test
+  void otherDomainIsMarkedAndNotOpenedByEnter() throws IOException {
+    var mistyped = GivenRequestedEmail.message(null, "Welcome");
+    mistyped.event.put("customerEmail", "rina@gmial.com");
+    ORDERS.requested(mistyped);
+    open("");
+
+    browser.find("#query").sendKeys("rina@gmail.com\n");
+
+    browser.shows("#matches", "r***@gmial.com · possibly another person’s");
+    browser.assertAccessible("other-domains");
+    assertThat(browser.url()).endsWith("/#/");
+  }
+
+  @Test
+  void onlyAnOperatorLearnsOfTheSettingForPrivateSubjects() {
+    UUID message = sentMessage(null, "message", "Your code");
+    open("");
+    browser.shows("#row-" + message, "Private message");
+    assertThat(browser.isVisible("#subjects-hint")).isFalse();
+
+    browser.run("document.body.dataset.role = 'OPERATOR'");
+
+    browser.shows("#subjects-hint", "orders.emails.show-private-subjects");
   }
 
   private UUID sentMessage(String reference, String kind, String subject) {

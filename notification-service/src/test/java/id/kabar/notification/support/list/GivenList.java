@@ -5,6 +5,8 @@ import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.Situations;
 import id.kabar.notification.store.GivenStore;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -34,5 +36,12 @@ public final class GivenList {
         .filter(each -> each.email().eventId().equals(email))
         .map(EmailSelection.Selected::situation)
         .toList();
+  }
+
+  /** The chart's numbers of sent and of failed emails, for a day in UTC. */
+  public List<Long> countsOn(LocalDate date) {
+    var since = date.atStartOfDay().atOffset(ZoneOffset.UTC);
+    EmailsPerDay.Day day = candidates.count(since, since.plusDays(1), candidates.storedTypes());
+    return List.of(day.sent(), day.failed());
   }
 }

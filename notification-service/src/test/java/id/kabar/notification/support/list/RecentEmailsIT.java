@@ -183,7 +183,7 @@ class RecentEmailsIT extends RunningService {
     assertThat(page("attention=true").get("rejectedReports"))
         .singleElement()
         .asString()
-        .contains("INV/rejected", "reported a payment with missing or invalid details");
+        .contains("INV/rejected", "told Kabar of a payment with missing or invalid details");
   }
 
   @Test
