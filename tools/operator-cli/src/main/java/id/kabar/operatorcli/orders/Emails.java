@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** The support page's list of emails. */
@@ -32,6 +33,12 @@ public final class Emails implements Runnable {
   @Mixin private OperatorCall call = new OperatorCall();
 
   @Mixin private Filter filter = new Filter();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "TEXT",
+      description = "Search as the support page does, such as by the beginning of an address.")
+  private @Nullable String search;
 
   static final class Filter extends OperatorCall.Request {
     @Option(
@@ -68,7 +75,25 @@ public final class Emails implements Runnable {
 
   @Override
   public void run() {
-    call.get("/emails" + filter.query(), Emails::print);
+    if (search == null) {
+      call.get("/emails" + filter.query(), Emails::print);
+    } else if (filter.query().equals(new Filter().query())) {
+      call.get(Matches.pathFor(search), Emails::printFound);
+    } else {
+      throw new IllegalArgumentException("A search has no filters. Omit them, or the text.");
+    }
+  }
+
+  private static void printFound(JsonNode found) {
+    String matches = Matches.describe(found).strip();
+    Terminal.info("%s", matches.isEmpty() ? "No order or email matches." : matches);
+    if (found.path("more").asBoolean(false)) {
+      Terminal.info("There are more matches. A longer text narrows the search.");
+    }
+    if (!found.path("partialAddresses").asBoolean(false)) {
+      Terminal.info("Only whole addresses were compared.");
+    }
+    printRemarks(found);
   }
 
   private static void print(JsonNode page) {
@@ -85,6 +110,10 @@ public final class Emails implements Runnable {
           text(email, "label"));
     }
     table.print();
+    printRemarks(page);
+  }
+
+  private static void printRemarks(JsonNode page) {
     for (JsonNode report : page.path("rejectedReports")) {
       Terminal.caution(
           "Rejected report %s%s, at %s:%n  %s",
@@ -105,7 +134,8 @@ public final class Emails implements Runnable {
     if (email.path("copy").asBoolean(false)) {
       return " (copy)";
     }
-    return email.path("resend").asBoolean(false) ? " (resent)" : "";
+    return (email.path("ccOrBcc").asBoolean(false) ? " (Cc or Bcc)" : "")
+        + (email.path("resend").asBoolean(false) ? " (resent)" : "");
   }
 
   /** A shortened number would not lead to the history, so the id takes its place. */

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.MissingNode;
     name = "order",
     description = {
       "Show the history of an order or a requested email, resend an email, or correct an order's address.",
-      "With an email address, lists its orders and requested emails."
+      "With an email address, lists its orders and requested emails. Without an exact match, lists what `kabar emails TEXT` finds."
     })
 public final class Order implements Runnable {
 
@@ -134,10 +134,25 @@ public final class Order implements Runnable {
       throw new IllegalArgumentException(
           "Nothing was sent: --to, --email-id and --reason require --resend. To change the order's address, use --correct-address.");
     } else if (byAddress) {
-      call.get("/orders?" + parameter("customer") + "&" + parameter("key"), FoundList::print);
+      call.execute("/orders", this::byAddress, FoundList::print);
     } else {
       call.execute("/orders", this::history, this::printWithNamesakes);
     }
+  }
+
+  /** Suggestions go to standard error, so that no script takes them for this address's emails. */
+  private JsonNode byAddress(ServiceClient service) {
+    var found =
+        service.call("GET", "/orders?" + parameter("customer") + "&" + parameter("key"), null);
+    boolean none =
+        found.status() == 400 || found.expect(200).json().valueStream().allMatch(JsonNode::isEmpty);
+    String suggestions = none ? similar(service) : "";
+    if (!suggestions.isEmpty() && found.status() == 400) {
+      throw new ServerFailed("This is not a whole address." + suggestions);
+    } else if (!suggestions.isEmpty()) {
+      Terminal.error("Nothing has exactly this address.%s", suggestions);
+    }
+    return found.expect(200).json();
   }
 
   /** Warns without a prompt, and on standard error, because scripts use this command. */
@@ -244,22 +259,8 @@ public final class Order implements Runnable {
 
   /** Only suggested, because a command must not resend an email of an order that it guessed. */
   private String similar(ServiceClient service) {
-    ServiceClient.Response found = service.call("GET", "/search?" + parameter("q"), null);
-    if (found.status() != 200 || found.json().path("matches").isEmpty()) {
-      return "";
-    }
-    return found
-        .json()
-        .path("matches")
-        .valueStream()
-        .map(
-            match ->
-                Table.sentence(
-                    match,
-                    match.hasNonNull("key")
-                        ? "{id}  " + emailName(match)
-                        : "{id}  order {orderNumber}"))
-        .collect(joining("\n", "\nA search for it finds:\n", ""));
+    ServiceClient.Response found = service.call("GET", Matches.pathFor(query), null);
+    return found.status() == 200 ? Matches.describe(found.json()) : "";
   }
 
   private static String describeRejected(JsonNode reports) {
@@ -321,7 +322,7 @@ public final class Order implements Runnable {
   }
 
   /** A template for {@link Table#sentence}. */
-  private static String emailName(JsonNode email) {
+  static String emailName(JsonNode email) {
     return (text(email, "kind").equals("message") ? "message" : "{kind} email")
         + (email.hasNonNull("key") ? " '{key}'" : "");
   }
@@ -373,6 +374,7 @@ public final class Order implements Runnable {
           text(email, "kind")
               + (email.hasNonNull("key") ? " '" + text(email, "key") + "'" : "")
               + (email.hasNonNull("copyOf") ? ", shop's copy" : "")
+              + (email.path("ccOrBcc").asBoolean(false) ? ", Cc or Bcc" : "")
               + (email.hasNonNull("resendOf") ? ", resent" : "")
               + (isOriginal(email) && email.hasNonNull("otherRecipient")
                   ? ", to " + text(email, "otherRecipient")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.operatorcli.FakeDeployment;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -52,7 +53,8 @@ class EmailsTest {
 
   @Test
   void orderSuggestsWhatASearchFindsAndSendsNothing() throws IOException {
-    String matches = "{\"matches\":[{\"id\":\"its-id\",\"orderNumber\":\"INV/1\"}]}";
+    String matches =
+        "{\"matches\":[{\"id\":\"its-id\",\"at\":\"2026-12-01T00:00:00Z\",\"orderNumber\":\"INV/1\"}]}";
     try (var deployment =
         new FakeDeployment(request -> request.startsWith("GET /search") ? matches : "{}")) {
       var result = deployment.kabar("order", "#inv/1", "--resend", "--reason", "lost");
@@ -60,6 +62,42 @@ class EmailsTest {
       assertThat(result.code()).isOne();
       assertThat(result.errors()).containsSubsequence("No order has", "its-id", "order INV/1");
       assertThat(deployment.requests()).allMatch(request -> request.startsWith("GET"));
+    }
+  }
+
+  @Test
+  void bothCommandsOfferTheSameNameAtOtherDomains() throws IOException {
+    String found =
+        """
+        {"otherDomains":[{"id":"its-id","kind":"message","key":"k","at":"2026-12-01T00:00:00Z",
+          "latest":{"recipient":"r***@gmial.com","label":"Bounced","subject":"100%s off","ccOrBcc":true}}]}
+        """;
+    try (var deployment =
+        new FakeDeployment(
+            request -> request.startsWith("GET /search?q=rina%40") ? found : "{\"orders\":[]}")) {
+      var order = deployment.kabar("order", "rina@gmail.com");
+
+      assertThat(order.code()).isZero();
+      assertThat(order.output()).doesNotContain("its-id");
+      assertThat(List.of(order.errors(), deployment.kabar("emails", "rina@gmail.com").output()))
+          .allSatisfy(
+              text ->
+                  assertThat(text)
+                      .containsSubsequence(
+                          "another person's",
+                          "its-id",
+                          "r***@gmial.com (Cc or Bcc)",
+                          "Bounced",
+                          "100%s off"));
+    }
+  }
+
+  @Test
+  void searchRejectsAFilter() throws IOException {
+    try (var deployment = new FakeDeployment(PAGE)) {
+      assertThat(deployment.kabar("emails", "rina", "--attention").errors())
+          .contains("A search has no filters");
+      assertThat(deployment.requests()).isEmpty();
     }
   }
 }

@@ -1,0 +1,45 @@
+package id.kabar.operatorcli.orders;
+
+import static id.kabar.operatorcli.output.Table.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import id.kabar.operatorcli.output.Table;
+import java.net.URLEncoder;
+import tools.jackson.databind.JsonNode;
+
+/** Describes what the support page's search finds. No command acts on these matches. */
+final class Matches {
+
+  private Matches() {}
+
+  static String pathFor(String query) {
+    return "/search?q=" + URLEncoder.encode(query, UTF_8);
+  }
+
+  /** Empty if nothing was found. */
+  static String describe(JsonNode found) {
+    return section("A search for it finds:", found.path("matches"))
+        + section(
+            "The same name at other domains, possibly another person's:",
+            found.path("otherDomains"));
+  }
+
+  private static String section(String heading, JsonNode matches) {
+    String lines = matches.valueStream().map(Matches::line).collect(joining("\n"));
+    return lines.isEmpty() ? "" : "\n" + heading + "\n" + lines;
+  }
+
+  private static String line(JsonNode match) {
+    JsonNode latest = match.path("latest");
+    String name = match.hasNonNull("key") ? Order.emailName(match) : "order {orderNumber}";
+    return Table.sentence(match, "{id}  " + name)
+        + "\n    "
+        + Order.time(match, "at")
+        + "  "
+        + text(latest.hasNonNull("recipient") ? latest : match, "recipient")
+        + Emails.origin(latest)
+        + (latest.isObject() ? "  " + text(latest, "label") : "")
+        + (latest.hasNonNull("subject") ? "  " + Table.shortened(text(latest, "subject"), 48) : "");
+  }
+}
