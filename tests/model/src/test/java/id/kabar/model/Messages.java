@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 final class Messages {
 
   /** Shared, so that the erasure of one customer can affect the messages about another. */
-  private static final String STAFF = "staff@example.com";
+  static final String STAFF = "staff@example.com";
 
   private final World world;
   private final Shop shop;
@@ -121,8 +121,38 @@ final class Messages {
     }
   }
 
-  /** Neither the content nor the file's name of a private message is shown to an operator. */
   void checkViews() {
+    views.list("").stream()
+        .filter(email -> email.required("message").asBoolean())
+        .forEach(this::checkRow);
+    world.withoutPrivateSubjects(this::checkPrivateMessages);
+  }
+
+  /** A subject is shown as long as its content is stored. Limit: this reads Kabar's table. */
+  private void checkRow(JsonNode email) {
+    Report report = shop.reportOf(ledger.nameOf(Views.idOf(email)));
+    boolean stored =
+        world
+            .orders
+            .jdbc()
+            .sql(
+                "select count(content) > 0 from email_request join attachment using (event_id) where key = ? and position >= 100")
+            .param(email.required("key").asString())
+            .query(Boolean.class)
+            .single();
+    boolean allowed =
+        !report.body.containsKey("secret")
+            && (!isPrivate(report) || world.variant().showsPrivateSubjects());
+    Guarantee.MESSAGE_STAYS_PRIVATE.require(
+        email.hasNonNull("subject") == (stored && allowed),
+        () -> report + " is listed as " + email);
+    Guarantee.VIEWS_AGREE.require(
+        !stored || email.required("ccOrBcc").asBoolean() == MimeMessages.isCcOrBcc(report),
+        () -> report + " is listed as " + email);
+  }
+
+  /** Neither the content nor the file's name of a private message is shown to an operator. */
+  private void checkPrivateMessages() {
     if (all().stream().noneMatch(Messages::isPrivate)) {
       return;
     }

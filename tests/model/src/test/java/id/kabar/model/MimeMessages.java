@@ -97,6 +97,11 @@ final class MimeMessages {
         : Stream.empty();
   }
 
+  static boolean isCcOrBcc(Report report) {
+    return isMime(report)
+        && Stream.of(ARCHIVE, Messages.STAFF).anyMatch(it -> it.equals(report.text("to")));
+  }
+
   static boolean isMime(Report report) {
     return base64Of(report).findAny().isPresent();
   }

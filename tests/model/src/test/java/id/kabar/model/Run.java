@@ -372,6 +372,7 @@ final class Run {
       case COMPARE_VIEWS -> {
         guarantees.views.check();
         guarantees.messages.checkViews();
+        support.checkPartialSearches(shop.reports());
       }
 
       case REPLAY -> operator.replay();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** What support staff do on their page. Kabar may reject any of it for the current state. */
@@ -184,6 +185,39 @@ final class Support {
     Guarantee.SEARCH_FINDS_CUSTOMER.require(
         !world.notificationService.get("/search?q=" + address).required("matches").isEmpty(),
         () -> address);
+    String name = address.substring(0, address.indexOf('@') + 1);
+    Guarantee.SEARCH_FINDS_CUSTOMER.require(
+        !found(name, "matches").isEmpty()
+            && !found(name + "mistyped.example", "otherDomains").isEmpty(),
+        () -> name);
+  }
+
+  /** What an erasure has hidden from the search for an address, no part of it may find. */
+  void checkPartialSearches(List<Report> reports) {
+    Stream<String> reported =
+        reports.stream().flatMap(each -> Stream.of(each.text("to"), each.text("customerEmail")));
+    Stream.concat(reported, Stream.of("erased@kabar.invalid"))
+        .filter(
+            address -> world.link.up && address != null && address.matches("[\\w.-]+@\\w+\\.\\w+"))
+        .distinct()
+        .forEach(
+            address -> {
+              List<JsonNode> partial =
+                  found(address.substring(0, address.lastIndexOf('.')), "matches");
+              Guarantee.VIEWS_AGREE.require(
+                  found(address, "matches").containsAll(partial),
+                  () -> "only a part of " + address + " finds " + partial);
+            });
+  }
+
+  private List<JsonNode> found(String text, String list) {
+    return world
+        .notificationService
+        .get("/search?q=" + text)
+        .required(list)
+        .valueStream()
+        .map(match -> match.required("id"))
+        .toList();
   }
 
   /** Those that need attention come first. */

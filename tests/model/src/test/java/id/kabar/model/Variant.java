@@ -8,6 +8,11 @@ package id.kabar.model;
  */
 record Variant(boolean idempotencyKeys, boolean tableKeepsHistory) {
 
+  /** It shares a flag with the provider's keys, which do not affect what is stored or shown. */
+  boolean showsPrivateSubjects() {
+    return idempotencyKeys;
+  }
+
   /** Any four consecutive seeds cover all variants. */
   static Variant of(long seed) {
     return new Variant(seed % 2 == 0, seed / 2 % 2 == 1);

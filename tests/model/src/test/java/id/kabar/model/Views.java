@@ -62,11 +62,34 @@ final class Views {
         world.notificationService.get("/dead-letters?state=OPEN&limit=500").required("letters");
     values(opened, "orderId").forEach(order -> checkPage(order, emails, deadLetters));
     opened.stream().filter(each -> each.hasNonNull("key")).forEach(this::checkSearch);
+    checkChart(emails);
     requireSame(
         "the count",
         world.notificationService.get("/emails/attention").required("emails").asInt(),
         forAPerson.size());
     requireSame("the chat alert", alertHolds(), emails.stream().anyMatch(this::needsOperator));
+  }
+
+  private void checkChart(List<JsonNode> emails) {
+    world.notificationService.beans().destroySingleton("emailsPerDay"); // and with it, its cache
+    for (JsonNode day : world.notificationService.get("/emails/daily").required("days")) {
+      List<String> finished =
+          emails.stream()
+              .filter(
+                  each ->
+                      each.required("at").asString().startsWith(day.required("date").asString()))
+              .map(each -> each.required("situation").asString())
+              .filter(each -> !List.of("WAITING", "ERASED", "PRUNED").contains(each))
+              .toList();
+      long sent =
+          finished.stream()
+              .filter(List.of("SENT", "DELIVERED", "ARRIVED", "COMPLAINED")::contains)
+              .count();
+      requireSame(
+          "the chart's " + day + " for " + finished,
+          List.of(day.required("sent").asLong(), day.required("failed").asLong()),
+          List.of(sent, finished.size() - sent));
+    }
   }
 
   private boolean needsOperator(JsonNode email) {

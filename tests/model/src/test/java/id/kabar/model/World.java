@@ -4,6 +4,7 @@ import static org.springframework.test.util.ReflectionTestUtils.setField;
 
 import id.kabar.notification.kafka.GivenKafka;
 import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.orders.email.EmailSettings;
 import id.kabar.orders.order.TimeOrderedIds;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -20,6 +21,7 @@ import org.flywaydb.core.Flyway;
 import org.springframework.core.io.FileSystemResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 
 /** Both services, their databases and the shop's, with a simulated Kafka, provider and time. */
@@ -116,6 +118,19 @@ final class World implements AutoCloseable {
     return variant;
   }
 
+  /** Runs a check as if an operator had switched the setting off. */
+  void withoutPrivateSubjects(Runnable check) {
+    ReflectionTestUtils.setField(
+        orderService.beans().getBean("recipients"), "settings", emailSettings(false));
+    check.run();
+    orderService.beans().destroySingleton("recipients");
+  }
+
+  private EmailSettings emailSettings(boolean privateSubjects) {
+    return new EmailSettings(
+        orderService.beans().getBean(EmailSettings.class).retention(), privateSubjects);
+  }
+
   void reset(Variant next) {
     if (next.tableKeepsHistory() != variant.tableKeepsHistory()) {
       shopDatabase.alter(next.tableKeepsHistory() ? WITH_HISTORY : WITHOUT_HISTORY);
@@ -129,6 +144,10 @@ final class World implements AutoCloseable {
     ids.next = new TimeOrderedIds(time, new SplittableRandom(0));
     link.up = true;
     orderService.crash();
+    String settings = orderService.beans().getBeanNamesForType(EmailSettings.class)[0];
+    EmailSettings changed = emailSettings(variant.showsPrivateSubjects());
+    orderService.beans().destroySingleton(settings);
+    orderService.beans().registerSingleton(settings, changed);
     Brands.resetFolders();
     reloadTemplates();
   }
