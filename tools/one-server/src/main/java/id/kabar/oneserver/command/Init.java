@@ -215,7 +215,7 @@ public final class Init implements Runnable {
     Terminal.info(
         "Support page: %s, user operator, OPERATOR_PASSWORD in .env", created.operators());
     Terminal.info("Keep %s: the images are built from it.", release.root());
-    Terminal.info("TLS and backups: docs/guides/one-server.md in that folder.");
+    Terminal.info("Next steps: docs/guides/take-an-application-live.md in that folder.");
   }
 
   private static void warnIfInUse(int port) {
