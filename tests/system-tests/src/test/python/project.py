@@ -20,8 +20,8 @@ IN_MEMORY = "django.core.mail.backends.locmem.EmailBackend"
 SQLITE = {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}
 
 
-def readme_block(marker: str) -> str:
-    blocks = re.findall(r"(?s)```python\n(.*?) *```", (CHECKOUT / "integrations/django/README.md").read_text())
+def readme_block(marker: str, page: str = "integrations/django/README.md") -> str:
+    blocks = re.findall(r"(?s)```python\n(.*?) *```", (CHECKOUT / page).read_text())
     return next(dedent(block) for block in blocks if marker in block)
 
 

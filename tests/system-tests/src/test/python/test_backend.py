@@ -53,6 +53,14 @@ class BackendTest(OutboxCase):
         self.assertEqual((len(log.output), len(self.rows())), (1, 2))
         self.assertIn("transaction.on_commit(lambda", log.output[0])
 
+    def test_first_email_of_the_guide(self) -> None:
+        code = project.readme_block("First email", "docs/guides/take-an-application-live.md")
+
+        exec(code.replace("you@example.com", self.to), {})
+
+        [row] = self.rows()
+        self.assertEqual((row["to"], row["reference"], mime(row)["From"]), (self.to, "TEST-1", "orders@toko.example"))
+
     def test_each_recipient_gets_one_row_with_the_same_message(self) -> None:
         cc, bcc = new_address(), new_address()
 

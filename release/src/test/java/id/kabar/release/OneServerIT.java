@@ -45,6 +45,9 @@ class OneServerIT extends ServerWithShop {
     initAndStart();
     assertThat(ServiceClient.of(shop.service()).call("POST", "/payments", Map.of()).status())
         .isEqualTo(401);
+    assertThat(sh(guideBlock(".Subnet"))).containsPattern("^[\\d.]+/\\d+");
+    assertThat(sh(guideBlock("kabar email test"))).contains("The provider accepted the email");
+    awaitEmail("you");
     crashRelay();
     sell("row-before");
     payAndReceive("before");
@@ -63,7 +66,7 @@ class OneServerIT extends ServerWithShop {
               payAndReceive("between");
               awaitEmail("row-between");
             });
-    kabar("doctor --strict");
+    assertThat(kabar("doctor --strict")).contains("shop's outbox: kabar_outbox is usable");
     assertThat(
             sh("docker compose exec -T notifications-db psql -U notification_service -d notifications -XAtc 'select count(*) from last_backup' </dev/null")
                 .lines())

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +34,9 @@ import tools.jackson.databind.json.JsonMapper;
  * name of an order is also its address; those named row-… come through the shop's outbox.
  */
 abstract class ServerWithShop {
+
+  private static final Path GUIDE = Path.of("../docs/guides/take-an-application-live.md");
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");
 
   @TempDir Path home;
 
@@ -60,17 +65,19 @@ abstract class ServerWithShop {
   void initAndStart() throws IOException {
     release = UnpackedRelease.shared();
     folder = home;
+    String init =
+        guideBlock("--smtp-port 1025")
+            .replace("kabar init ~/kabar", "init server")
+            .replace("host.docker.internal", "mail");
     JsonNode created =
         json(
-            """
-            init server --shop-name Toko --from toko@toko.example --currency EUR --time-zone UTC \
-            --provider smtp --smtp-host mail --smtp-port 1025 \
-            --orders-port %s --operator-port %s --webhook-port %s\
-            """
-                .formatted(ordersPort, Ports.free(), webhookPort));
+            "%s --orders-port %s --operator-port %s --webhook-port %s"
+                .formatted(init, ordersPort, Ports.free(), webhookPort));
     enter(home.resolve("server"));
     addMailServer();
     addShopDatabase();
+    addSettings("notification-service.env", guideBlock("EMAIL_ALLOWED_SENDERS"));
+    addSettings("notification-service.env", guideBlock("OPERATOR_USERS"));
     sh("docker compose up -d --wait");
     shop =
         ServiceClient.of(URI.create("http://127.0.0.1:" + ordersPort))
@@ -109,13 +116,8 @@ abstract class ServerWithShop {
             + """
           shop:
             image: postgres:18-alpine
-            environment: {POSTGRES_PASSWORD: shop}
+            environment: {POSTGRES_PASSWORD: shop, POSTGRES_DB: shop}
             volumes: ["shop:/var/lib/postgresql"]
-          order-service:
-            environment:
-              ORDERS_SHOP_OUTBOX_URL: jdbc:postgresql://shop:5432/postgres
-              ORDERS_SHOP_OUTBOX_USERNAME: postgres
-              ORDERS_SHOP_OUTBOX_PASSWORD: shop
         volumes:
           shop: {external: true, name: %s}
         """
@@ -127,6 +129,25 @@ abstract class ServerWithShop {
                 run("docker compose exec -T shop pg_isready --host=127.0.0.1 </dev/null").code()
                     == 0);
     inShop(Files.readString(Path.of("../examples/sql/postgresql.sql")));
+    inShop(guideBlock("create user"));
+    addSettings(
+        "order-service.env",
+        guideBlock("ORDERS_SHOP_OUTBOX_URL").replace("host.docker.internal", "shop"));
+  }
+
+  private void addSettings(String file, String lines) throws IOException {
+    Files.writeString(folder.resolve(file), lines + "\n", StandardOpenOption.APPEND);
+  }
+
+  /** Returns the guide's first code block that contains the text. */
+  static String guideBlock(String text) throws IOException {
+    return CODE_BLOCK
+        .matcher(Files.readString(GUIDE))
+        .results()
+        .map(block -> block.group(1).stripIndent().strip())
+        .filter(block -> block.contains(text))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(GUIDE + " has no code block with " + text));
   }
 
   void sell(String order) {
@@ -164,7 +185,7 @@ abstract class ServerWithShop {
 
   String inShop(String sql) {
     return sh(
-        "docker compose exec -T shop psql -qAt --username=postgres --set=ON_ERROR_STOP=on <<'SQL'\n"
+        "docker compose exec -T shop psql -qAt --username=postgres --dbname=shop --set=ON_ERROR_STOP=on <<'SQL'\n"
             + sql
             + "\nSQL");
   }
