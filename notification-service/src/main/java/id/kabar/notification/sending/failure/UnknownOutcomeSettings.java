@@ -13,7 +13,11 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 @ConfigurationProperties("email")
 record UnknownOutcomeSettings(@DefaultValue("8") int maxUnknownAttempts) {
 
-  /** The store keeps this many attempts per email, so a higher limit would never be reached. */
+  /**
+   * The limit counts stored attempts, and release.sql keeps only this many per email. An attempt
+   * that ended in a crash counts too, but the limit does not stop its repeat: {@link RepeatPolicy}
+   * checks the limit only when a call returns with an unknown outcome.
+   */
   private static final int MAX = 100;
 
   UnknownOutcomeSettings {
