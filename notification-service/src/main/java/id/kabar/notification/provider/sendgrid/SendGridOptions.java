@@ -43,8 +43,8 @@ public final class SendGridOptions {
   /** For SMTP: adds the tags and the metadata to the options. */
   public static RawMessage inHeader(RawMessage message) {
     var header = new JsonHeader(message, HEADER);
-    ObjectNode options = header.readOrEmpty();
     if (message.value(Tags.TAG) != null) {
+      ObjectNode options = header.readOrEmpty();
       tags(options, message)
           .tagsWithin(MAX_CATEGORIES, CATEGORY)
           .forEach(options.putArray("category")::add);
