@@ -23,8 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param headers the original ones, as {@link StoredHeaders}
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes as they came; nobody compares them
-public record DeadLetterContent(
-    byte @Nullable [] recordKey, byte @Nullable [] payload, String headers) {
+public record DeadLetterContent(byte @Nullable [] payload, String headers) {
 
   private static final String ADDRESS = "customerEmail";
 

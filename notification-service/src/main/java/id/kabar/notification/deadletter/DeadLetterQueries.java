@@ -37,8 +37,7 @@ public class DeadLetterQueries {
 
   private static final String EXPIRED =
       "select count(*) from dead_letter where expired_at between now() - interval '1 hour' and now()";
-  private static final String CONTENT =
-      "select record_key, payload, headers from dead_letter where id = :id";
+  private static final String CONTENT = "select payload, headers from dead_letter where id = :id";
 
   private static final String COPY_OF =
       "select copy_of from processed_event where event_id = ? and copy_of is not null";

@@ -12,8 +12,6 @@ public record Order(
     String customerEmail,
     long totalAmount,
     String currency,
-    @Nullable String customerLocale,
-    @Nullable String customerName,
     String status,
     Instant createdAt,
     @Nullable Instant paidAt,

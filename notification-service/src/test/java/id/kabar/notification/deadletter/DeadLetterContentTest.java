@@ -41,12 +41,12 @@ class DeadLetterContentTest {
   void theWholeIsJsonOrTextOrBytes() {
     assertThat(content("{\"a\":1}").whole()).hasToString("{\"a\":1}");
     assertThat(content("hello").whole()).isEqualTo("hello");
-    assertThat(new DeadLetterContent(null, new byte[] {(byte) 0xff, (byte) 0xfe}, "[]").whole())
+    assertThat(new DeadLetterContent(new byte[] {(byte) 0xff, (byte) 0xfe}, "[]").whole())
         .isEqualTo("base64://4=");
-    assertThat(new DeadLetterContent(null, null, "[]").whole()).isNull();
+    assertThat(new DeadLetterContent(null, "[]").whole()).isNull();
   }
 
   private static DeadLetterContent content(String payload) {
-    return new DeadLetterContent(null, payload.getBytes(UTF_8), "[]");
+    return new DeadLetterContent(payload.getBytes(UTF_8), "[]");
   }
 }
