@@ -131,11 +131,7 @@ public final class Pipeline implements Workload {
     Path copy = bench.servers().folder().resolve(name, "data");
     Map<String, Path> jars = requireNonNull(earlier).copyTo(copy);
     return new ShopLauncher(
-        bench,
-        variant,
-        name,
-        copy,
-        service -> List.of("-jar", requireNonNull(jars.get(service)).toString()));
+        bench, variant, name, copy, service -> requireNonNull(jars.get(service)));
   }
 
   private Sample warmUp(Bench bench, Shop shop) {

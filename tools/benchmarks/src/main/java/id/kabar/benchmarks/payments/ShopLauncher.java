@@ -34,7 +34,7 @@ final class ShopLauncher {
 
   private final Bench bench;
   private final Variant variant;
-  private final Function<String, List<String>> services;
+  private final Function<String, Path> jars;
   private final List<String> jvmOptions;
   private final Path folder;
   private final PostgresServer postgres;
@@ -47,18 +47,14 @@ final class ShopLauncher {
   /**
    * @param name of the folder for its logs
    * @param version the checkout or release whose JVM options the services get
-   * @param services returns the Java arguments that start an instance of the named service
+   * @param jars returns the jar for an instance of the named service
    */
   ShopLauncher(
-      Bench bench,
-      Variant variant,
-      String name,
-      Path version,
-      Function<String, List<String>> services) {
+      Bench bench, Variant variant, String name, Path version, Function<String, Path> jars) {
     this.jvmOptions = ImageOptions.of(version);
     this.bench = bench;
     this.variant = variant;
-    this.services = services;
+    this.jars = jars;
     folder = bench.servers().folder().resolve(name);
     Map<String, String> settings = new HashMap<>(Servers.SETTINGS);
     settings.putAll(StatementCounts.SETTINGS);
@@ -83,7 +79,7 @@ final class ShopLauncher {
         variant,
         name,
         bench.checkout(),
-        service -> List.of("-jar", Checkout.copyOf(jar(bench.checkout(), service)).toString()));
+        service -> Checkout.copyOf(jar(bench.checkout(), service)));
   }
 
   static Path jar(Path checkout, String service) {
@@ -280,7 +276,7 @@ final class ShopLauncher {
   }
 
   private String[] programOf(String service) {
-    return services.apply(service).toArray(String[]::new);
+    return new String[] {"-jar", jars.apply(service).toString()};
   }
 
   private void launchJava(
