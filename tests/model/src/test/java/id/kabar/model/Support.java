@@ -1,6 +1,7 @@
 package id.kabar.model;
 
 import id.kabar.model.SteppedService.Reply;
+import id.kabar.notification.operator.MaskedAddress;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -185,6 +186,13 @@ final class Support {
     Guarantee.SEARCH_FINDS_CUSTOMER.require(
         !world.notificationService.get("/search?q=" + address).required("matches").isEmpty(),
         () -> address);
+    if (!world
+        .notificationService
+        .get("/search?q=" + address)
+        .findValuesAsString("recipient")
+        .contains(MaskedAddress.of(address))) {
+      return; // Limit: only a whole address finds the emails to staff that are about it
+    }
     String name = address.substring(0, address.indexOf('@') + 1);
     Guarantee.SEARCH_FINDS_CUSTOMER.require(
         !found(name, "matches").isEmpty()

@@ -78,13 +78,11 @@ final class Views {
               .filter(
                   each ->
                       each.required("at").asString().startsWith(day.required("date").asString()))
-              .map(each -> each.required("situation").asString())
-              .filter(each -> !List.of("WAITING", "ERASED", "PRUNED").contains(each))
+              .filter(each -> !each.required("nextActor").asString().equals("KABAR"))
+              .map(each -> each.required("state").asString())
+              .filter(each -> !List.of("ERASED", "PRUNED").contains(each))
               .toList();
-      long sent =
-          finished.stream()
-              .filter(List.of("SENT", "DELIVERED", "ARRIVED", "COMPLAINED")::contains)
-              .count();
+      long sent = finished.stream().filter(List.of("SENT", "DELIVERED")::contains).count();
       requireSame(
           "the chart's " + day + " for " + finished,
           List.of(day.required("sent").asLong(), day.required("failed").asLong()),
