@@ -26,10 +26,10 @@ public record RestoreRecovery(
   /** docs/operations/backup-and-failover.md has the same list. */
   public static final String STEPS =
       """
-      1. Unless the shop's table has kept them, repeat support's address corrections since the backup, then the erasures and discards. Use their original options, such as `--former-only`.
-      2. If `./kabar reconcile` names an unchecked period, have the shop report again what happened then, with corrected addresses and the original times, and without erased customers. Added tracking, requested emails and reports without their time can be mailed twice. Before sending resumes, repeat the erasures since the backup. Then run `./kabar reconcile --accept-restore`.
+      1. First repeat support's address corrections that are newer than the backup, then the erasures and discards. Use their original options, such as `--former-only`. Skip those that Kabar has recovered from the shop's table.
+      2. If `./kabar reconcile` names an unchecked period, have the shop report again what happened in that period. The shop must use the corrected addresses and the original times, and omit erased customers. A customer can get a duplicate of a requested email, of added tracking, or of a report without its original time. Before sending resumes, repeat the erasures since the backup. Then run `./kabar reconcile --accept-restore`.
       3. If sending is paused and should not be, run `./kabar notifications resume --reason TEXT`. Run `./kabar backup`.
-      4. Resolve what `./kabar emails --attention` lists, including bounces. Search the provider's log for each email that may have arrived; `./kabar dead-letters list --state OPEN` shows its id and Message-ID. If it is there, run `./kabar dead-letters arrived ID...`, otherwise `./kabar dead-letters replay ID... --force --reason TEXT`. To decide once for all of the shop's copies, pass `--copies` instead of ids.
+      4. Resolve what `./kabar emails --attention` lists, including bounces. Search the provider's log for each email that may have arrived; `./kabar dead-letters list --state OPEN` shows its id and Message-ID. If it is there, run `./kabar dead-letters arrived ID...`, otherwise `./kabar dead-letters replay ID... --force --reason TEXT`. To select all of the shop's copies, which go to your `copy-to` addresses, pass `--copies` instead of ids.
       5. Retry or dismiss the failed rows that `./kabar shop-outbox` lists, and run `./kabar doctor --strict`. On a new machine, set up TLS and the backup schedule again.
       """;
 
