@@ -30,7 +30,7 @@ class OperatorCommandsTest {
           notifications force --reason=moved     | POST /provider/force {"reason":"moved"}
           order ID                               | GET /orders/ID
           order ID --full                        | GET /orders/ID?full=true
-          order ani@example.com                  | GET /orders?customer=ani%40example.com&key=ani%40example.com
+          order ani@example.com                  | GET /orders?customer=ani%40example.com&key=ani%40example.com, then GET /search?q=ani%40example.com
           order ID --resend --reason=mistyped --to=ani@neu.example | POST /orders/ID/emails {"reason":"mistyped","to":"ani@neu.example"}
           dead-letters list --state=open --order=o-1     | GET /dead-letters?limit=50&orderId=o-1&state=OPEN
           dead-letters replay 7 9 --dry-run --rate=5     | POST /dead-letters/replay {"dryRun":true,"force":false,"ids":[7,9],"perSecond":5}
@@ -48,7 +48,8 @@ class OperatorCommandsTest {
     try (var deployment = new FakeDeployment("{}")) {
       assertThat(deployment.kabar(words.replace("ID", ID).split(" +", -1)).code()).isZero();
 
-      assertThat(deployment.requests()).containsExactly(request.replace("ID", ID));
+      assertThat(deployment.requests())
+          .containsExactly(request.replace("ID", ID).split(", then ", -1));
     }
   }
 
