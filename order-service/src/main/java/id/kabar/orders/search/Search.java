@@ -65,7 +65,8 @@ class Search {
           .forEach(form -> found.addAll(byBeginning(Match.Field.ADDRESS, form)));
       // Generated keys begin with anything, and would leave no room for these.
       found.sort(comparing(it -> !it.exact() && it.matchedBy().compareTo(Match.Field.KEY) >= 0));
-    } else if (partial && found.isEmpty()) {
+    }
+    if (partial && found.isEmpty()) {
       text.sameName().forEach(form -> otherDomains.addAll(byBeginning(Match.Field.ADDRESS, form)));
     }
     return new Result(

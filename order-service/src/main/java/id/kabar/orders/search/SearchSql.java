@@ -38,17 +38,19 @@ final class SearchSql {
       """;
 
   /**
-   * Also the orders that had the address before a correction. Of an address with very many emails,
-   * it reads only some, and the newest.
+   * Also the orders that had the address before a correction. The comparison that covers every
+   * spelling reads all rows of the address, so it is skipped if the newest already fill the result.
    */
   static final String BY_ADDRESS =
       WITH_INDEXED
           + """
-      addressed as materialized (
+      newest as (
         select id, created_at
         from unnest(array[ :spellings ]) spelling,
-             lateral (select * from indexed where :built and address = spelling order by created_at desc limit :limit) newest
-        union (
+             lateral (select * from indexed where :built and address = spelling order by created_at desc limit :limit) n
+      ), addressed as materialized (
+        table newest
+        union
         select id, created_at
         from (select id, created_at, customer_email from orders
               union all
@@ -56,7 +58,7 @@ final class SearchSql {
         where
       """
           + CustomerSql.HAS_ADDRESS
-          + "limit case when :built then 2000 end) "
+          + "and (select count(*) from newest) < :limit "
           + "union select id, created_at from email_request where id = any(array("
           + CustomerSql.RELATED_EMAILS
           + """
@@ -85,15 +87,15 @@ final class SearchSql {
         where address is not null
       ), matching as (
         select newest.*
-        from (select address from addresses limit 100) a,
-             lateral (select * from indexed where address = a.address order by created_at desc limit :limit) newest
+        from (select address, count(*) over () > 2 * :limit as many from (table addresses limit 100) first) a,
+             lateral (select * from (select * from indexed where address = a.address order by created_at desc limit :limit) n
+                      limit case when many then 1 else :limit end) newest
         union
-        select address, created_at, id
-        from (select id, created_at, former_emails as others from orders where former_emails is not null
+        select address, coalesce(created_at, (select created_at from email_request where id = corrected.id)), id
+        from (select id, created_at, unnest(former_emails) as other from orders where former_emails is not null
               union all
-              select email_id, (select created_at from email_request where id = email_id), former_emails || recipient
-              from email_redirect) corrected,
-             unnest(others) other, lower(other collate "C") address
+              select email_id, null, unnest(former_emails || recipient) from email_redirect) corrected,
+             lateral (select lower(other collate "C")) folded (address)
         where starts_with(address, :text)
       ), found (id, matched_by, exact, turn) as (
         select id, 'ADDRESS', false, row_number() over (partition by address order by created_at desc) as turn

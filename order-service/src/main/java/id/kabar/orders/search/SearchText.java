@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,6 +19,8 @@ record SearchText(String text) {
 
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Cn}]");
   private static final Pattern ASCII_CAPITAL = Pattern.compile("[A-Z]");
+  private static final Pattern PASTED_ADDRESS =
+      Pattern.compile("(?U)\\w[^\\s<>()\\[\\],;:\"@]*@[\\w.-]*\\w");
   private static final Pattern ID =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -38,7 +41,13 @@ record SearchText(String text) {
     return Optional.of(withoutHash()).filter(ID.asMatchPredicate()).map(UUID::fromString);
   }
 
+  /** Also an address that was pasted with a name, with mailto: or with punctuation. */
   Optional<EmailAddress> address() {
+    Matcher pasted = PASTED_ADDRESS.matcher(text);
+    return addressIn(text).or(() -> pasted.find() ? addressIn(pasted.group()) : Optional.empty());
+  }
+
+  private static Optional<EmailAddress> addressIn(String text) {
     try {
       return Optional.of(EmailAddress.readStored(text))
           .filter(address -> !address.isSameMailbox(EmailAddress.ERASED));
@@ -66,9 +75,12 @@ record SearchText(String text) {
 
   /** For ani@example.com: ani@e, because a mistyped domain usually starts right, and then ani@. */
   Stream<String> sameName() {
-    int domain = text.lastIndexOf('@') + 1;
-    return Stream.of(text.offsetByCodePoints(domain, 1), domain)
-        .flatMap(end -> new SearchText(text.substring(0, end)).forms().stream());
+    String address = address().map(EmailAddress::value).orElse(text);
+    int domain = address.lastIndexOf('@') + 1;
+    return domain == 0 || domain == address.length()
+        ? Stream.of()
+        : Stream.of(address.offsetByCodePoints(domain, 1), domain)
+            .flatMap(end -> new SearchText(address.substring(0, end)).forms().stream());
   }
 
   List<String> trackingForms() {

@@ -66,6 +66,23 @@ class AddressSearchIT {
   }
 
   @Test
+  void findsAnAddressInPastedText() {
+    String email = request(name + "'o@gmial.com");
+
+    for (String pasted :
+        List.of("Rina <%s>", "mailto:%s?subject=Hi", "I am %s.", "\"%s\",", "'%s'", "“%s”")) {
+      assertThat(ids(pasted.formatted(name + "'o@gmial.com"), "matches"))
+          .as(pasted)
+          .containsExactly(email);
+      assertThat(ids(pasted.formatted(name + "'o@gmail.com"), "otherDomains"))
+          .as(pasted)
+          .containsExactly(email);
+    }
+    assertThat(ids(name + "'o@gmail", "otherDomains")).containsExactly(email);
+    assertFindsNothing("@", "#@x", "@gmial.com", "zzz@@", "zzz@🎁");
+  }
+
+  @Test
   void busyAddressShowsItsNewestEmailsAndHidesNoOtherAddress() {
     String rare = request(name + "@gmial.com");
     List<String> busy =

@@ -148,7 +148,7 @@ public final class Order implements Runnable {
         found.status() == 400 || found.expect(200).json().valueStream().allMatch(JsonNode::isEmpty);
     String suggestions = none ? similar(service) : "";
     if (!suggestions.isEmpty() && found.status() == 400) {
-      throw new ServerFailed("This is not a whole address." + suggestions);
+      throw new ServerFailed("This is not one whole, plain address." + suggestions);
     } else if (!suggestions.isEmpty()) {
       Terminal.error("Nothing has exactly this address.%s", suggestions);
     }
