@@ -37,7 +37,7 @@ export function showDays(period) {
   if (!counts) return;
   counts.days.forEach(showBar);
   const day = counts.days.find(each => periodOf(each) === chosen);
-  const days = day ? [day] : counts.days;
+  const days = day ? [day] : counts.days.slice(chosen === 'week' ? -7 : 0);
   byId('days-total').replaceChildren(element('strong', '', day ? dayName(day.date) : `Last ${days.length} days`),
       element('span', 'sent', total(days, 'sent')), element('span', 'failed', total(days, 'failed')));
   byId('days-note').replaceChildren(`By the day in ${counts.timeZone}, as of `, shortTime(counts.countedAt));

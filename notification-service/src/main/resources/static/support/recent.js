@@ -157,7 +157,8 @@ export async function loadAttentionCount(get) {
 }
 
 byId('filter').addEventListener('change', () => goToList({ ...filter, state: state.value, kind: kind.value, period: period.value, after: '' }));
-byId('days').addEventListener('change', ({ target }) => target instanceof HTMLInputElement && goToList({ ...NO_FILTER, period: target.value }));
+byId('days').addEventListener('change', ({ target }) => target instanceof HTMLInputElement
+    && goToList({ ...NO_FILTER, period: target.value }, filter.period.includes('/'))); // Back does not walk through the days
 byId('show-new').addEventListener('click', () => {
   byId('list-title').focus();
   refresh();
