@@ -99,7 +99,7 @@ public final class EmailList implements Workload {
 
   private static boolean lacksOrderNumbers(JsonNode response) {
     return response.has("matches")
-        ? response.get("matches").isEmpty()
+        ? response.findValues("orderNumber").isEmpty()
         : !response.get("emails").valueStream().allMatch(row -> row.hasNonNull("orderNumber"));
   }
 
@@ -125,6 +125,8 @@ public final class EmailList implements Workload {
     requests.put("search: beginning of all", "/search?q=inv");
     requests.put("search: tracking number", "/search?q=jp0000012345");
     requests.put("search: address", "/search?q=Customer12345@example.com");
+    requests.put("search: beginning of all addresses", "/search?q=cus");
+    requests.put("search: other domains", "/search?q=customer12345@exmaple.com");
     return requests;
   }
 
