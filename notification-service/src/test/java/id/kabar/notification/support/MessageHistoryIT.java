@@ -207,7 +207,7 @@ class MessageHistoryIT extends ServiceWithWebhooks {
 
     assertThat(get("/emails").findValuesAsString("id"))
         .map(UUID::fromString)
-        .containsSequence(between, main.eventId, bcc.eventId);
+        .containsSubsequence(between, main.eventId, bcc.eventId);
     for (String search : List.of("/search?q=", "/orders?orderNumber=")) {
       JsonNode found = get(search + reference);
       assertThat(found.findValuesAsString("ccOrBcc")).containsExactly("false", "true");

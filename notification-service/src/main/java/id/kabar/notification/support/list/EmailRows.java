@@ -45,16 +45,17 @@ public class EmailRows {
 
     /** Moves each Cc or Bcc recipient of a message below its last recipient in To. */
     List<ListedEmail> withMainRecipientsFirst() {
-      Map<String, Integer> mainRows = new HashMap<>();
-      emails.stream()
-          .filter(it -> !it.ccOrBcc())
-          .forEach(it -> mainRows.put(messageOf(it), emails.indexOf(it)));
+      Map<String, Integer> lastMain = new HashMap<>();
+      Map<UUID, Integer> places = new HashMap<>();
+      for (int i = emails.size() - 1; i >= 0; i--) {
+        ListedEmail row = emails.get(i);
+        if (!row.ccOrBcc()) {
+          lastMain.putIfAbsent(messageOf(row), i);
+        }
+        places.put(row.id(), row.ccOrBcc() ? lastMain.getOrDefault(messageOf(row), i) : i);
+      }
       Comparator<ListedEmail> byPlace =
-          Comparator.comparing(
-              it ->
-                  Math.max(
-                      emails.indexOf(it),
-                      it.ccOrBcc() ? mainRows.getOrDefault(messageOf(it), 0) : 0));
+          Comparator.comparing(it -> requireNonNull(places.get(it.id())));
       return emails.stream().sorted(byPlace.thenComparing(ListedEmail::ccOrBcc)).toList();
     }
 

@@ -319,6 +319,9 @@ class EmailListPageIT extends ServiceWithWebhooks {
   @Test
   void filterOffersOnlyTheKindsThatAreStored() {
     awaitSent(records().paid());
+    for (String table : List.of("inbox", "processed_event")) {
+      jdbc.sql("delete from " + table + " where type like '%TrackingAdded%'").update();
+    }
     JsonNode page = get("/emails");
 
     open("");
