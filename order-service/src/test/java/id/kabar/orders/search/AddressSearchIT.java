@@ -67,7 +67,7 @@ class AddressSearchIT {
 
   @Test
   void findsAnAddressInPastedText() {
-    String email = request(name + "'o@gmial.com");
+    String email = request(name + "\\u0027o@gmial.com"); // an apostrophe
 
     for (String pasted :
         List.of("Rina <%s>", "mailto:%s?subject=Hi", "I am %s.", "\"%s\",", "'%s'", "“%s”")) {
