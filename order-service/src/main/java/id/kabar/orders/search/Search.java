@@ -48,7 +48,7 @@ class Search {
     jdbc.sql(SearchSql.USE_INDEXES).query().singleRow();
     List<Match> found = new ArrayList<>();
     text.id().ifPresent(id -> found.addAll(byId(id)));
-    text.address().ifPresent(address -> found.addAll(byAddress(address)));
+    text.addresses().forEach(address -> found.addAll(byAddress(address)));
     for (String form : text.forms()) {
       found.addAll(byBeginning(Match.Field.ORDER_NUMBER, form));
       found.addAll(byBeginning(Match.Field.REFERENCE, form));
@@ -60,7 +60,7 @@ class Search {
     found.sort(bestFirst(text));
     boolean partial = partialAddresses && pending.isEmpty();
     List<Match> otherDomains = new ArrayList<>();
-    if (partial && text.address().isEmpty()) {
+    if (partial && text.addresses().isEmpty()) {
       text.addressBeginnings()
           .forEach(form -> found.addAll(byBeginning(Match.Field.ADDRESS, form)));
       // Generated keys begin with anything, and would leave no room for these.

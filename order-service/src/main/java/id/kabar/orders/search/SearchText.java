@@ -3,6 +3,7 @@ package id.kabar.orders.search;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.customer.EmailAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,9 +43,14 @@ record SearchText(String text) {
   }
 
   /** Also an address that was pasted with a name, with mailto: or with punctuation. */
-  Optional<EmailAddress> address() {
+  List<EmailAddress> addresses() {
+    List<EmailAddress> found = new ArrayList<>(addressIn(text).stream().toList());
     Matcher pasted = PASTED_ADDRESS.matcher(text);
-    return addressIn(text).or(() -> pasted.find() ? addressIn(pasted.group()) : Optional.empty());
+    // Older orders may have typographic quotes in their address, so such a text counts both ways.
+    if (pasted.find() && (found.isEmpty() || pasted.end() < text.length())) {
+      addressIn(pasted.group()).ifPresent(found::addFirst);
+    }
+    return found;
   }
 
   private static Optional<EmailAddress> addressIn(String text) {
@@ -75,7 +81,7 @@ record SearchText(String text) {
 
   /** For ani@example.com: ani@e, because a mistyped domain usually starts right, and then ani@. */
   Stream<String> sameName() {
-    String address = address().map(EmailAddress::value).orElse(text);
+    String address = addresses().stream().findFirst().map(EmailAddress::value).orElse(text);
     int domain = address.lastIndexOf('@') + 1;
     return domain == 0 || domain == address.length()
         ? Stream.of()
