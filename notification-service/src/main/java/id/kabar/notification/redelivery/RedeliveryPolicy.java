@@ -167,6 +167,7 @@ public final class RedeliveryPolicy {
         stored.replays() == 0
             && stored.cause() != Cause.POISON
             && !email.wasCorrectedSince()
+            && !email.mayHaveFailedAtFormerAddress()
             && (stored.cause() != Cause.OUTCOME_UNKNOWN
                 || stored.refusal() == Refusal.OUTCOME_UNKNOWN);
     return mayReplay(intent) && (promising || hasOwnAddress(email));

@@ -42,9 +42,9 @@ public class Replacements {
   }
 
   /**
-   * Sends the emails that failed at an earlier address of the customer, or waited for a correction,
-   * to the current one, each once per correction. The inbox sends them in the sequence of their
-   * events.
+   * Sends the emails that may have failed at an earlier address of the customer, or waited for a
+   * correction, to the current one, each once per correction. The inbox sends them in the sequence
+   * of their events.
    */
   public void afterCorrection(UUID order, String operator, String reason) {
     locked.withEvents(
@@ -56,7 +56,7 @@ public class Replacements {
                   .filter(
                       email ->
                           email.situation() == Situation.ADDRESS_IN_DOUBT
-                              || (email.situation().isRejection() && email.wasCorrectedSince()))
+                              || email.mayHaveFailedAtFormerAddress())
                   .map(email -> RedeliveryPolicy.decide(email, Intent.REPLACE, null))
                   .filter(Decision.SendNew.class::isInstance)
                   .map(Decision.SendNew.class::cast)

@@ -168,9 +168,16 @@ public record EmailFacts(
             < event.attachmentCount();
   }
 
-  /** Whether the order's address was corrected after the last attempt, and before this time. */
+  /** Whether the order's address was corrected between this email's creation and this time. */
   public boolean wasCorrectedBefore(Instant time) {
-    if (stored == null || !isForCustomer()) {
+    return stored != null
+        && event != null
+        && wasCorrectedBetween(requireNonNullElse(stored.resentAt(), event.occurredAt()), time);
+  }
+
+  /** Whether the order's address was corrected after the last attempt had ended. */
+  public boolean wasCorrectedSince() {
+    if (stored == null) {
       return false;
     }
     Instant attempted =
@@ -180,13 +187,22 @@ public record EmailFacts(
                 .deadLetterOf(stored.eventId())
                 .map(DeadLetter::lastFailedAt)
                 .orElse(stored.receivedAt()));
-    return activity.corrections().stream()
-        .map(OrderActivity.Correction::correctedAt)
-        .anyMatch(at -> at.isAfter(attempted) && at.isBefore(time));
+    return wasCorrectedBetween(attempted, Instant.MAX);
   }
 
-  public boolean wasCorrectedSince() {
-    return wasCorrectedBefore(Instant.MAX);
+  /**
+   * An attempt misses a correction that is made during it, or that its instance has not read yet.
+   * The address that it used is not recorded.
+   */
+  public boolean mayHaveFailedAtFormerAddress() {
+    return situation().isRejection() && (wasCorrectedSince() || wasCorrectedBefore(Instant.MAX));
+  }
+
+  private boolean wasCorrectedBetween(Instant start, Instant end) {
+    return isForCustomer()
+        && activity.corrections().stream()
+            .map(OrderActivity.Correction::correctedAt)
+            .anyMatch(at -> at.isAfter(start) && at.isBefore(end));
   }
 
   public boolean isRedirected() {

@@ -46,9 +46,12 @@ record Advice(String summary, List<EmailAction> actions) {
                 ? "; send it again, or if the address is wrong, correct it in the shop and request a new email there instead."
                 : "; a private message goes to no other address, so correct a wrong one in the shop and request a new email there.");
       }
-      return situation.isRejection() && email.wasCorrectedSince()
+      if (!email.mayHaveFailedAtFormerAddress()) {
+        return failure + ".";
+      }
+      return email.wasCorrectedSince()
           ? "It did not reach the old address, and has not been sent to the corrected one yet."
-          : failure + ".";
+          : "It was not delivered, but Kabar may have tried only the old address; send it again to try the corrected one.";
     }
     return switch (situation) {
       case WAITING -> waiting(email);
@@ -213,8 +216,10 @@ record Advice(String summary, List<EmailAction> actions) {
   }
 
   private static List<EmailAction> suitable(Situation situation, EmailFacts email) {
-    if (situation.isRejection() && email.wasCorrectedSince()) {
-      return List.of(EmailAction.SEND_AGAIN);
+    if (email.mayHaveFailedAtFormerAddress()) {
+      return email.wasCorrectedSince()
+          ? List.of(EmailAction.SEND_AGAIN)
+          : List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
     }
     return switch (situation) {
       case ADDRESS_UNKNOWN -> List.of(EmailAction.CORRECT_ADDRESS);

@@ -132,6 +132,41 @@ class SupportActionsIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void emailThatIsRejectedDuringACorrectionCanBeSentAgain() {
+    correctDuringRejectionOfReceipt();
+    assertAdvice(
+        receipt,
+        "ADDRESS_UNKNOWN",
+        "It was not delivered, but Kabar may have tried only the old address; send it again to try the corrected one.",
+        "SEND_AGAIN",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+
+    sendAgain(receipt, UUID.randomUUID(), "").expect(200);
+
+    UUID second = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
+    assertThat(bodyOf(second)).contains(RIGHT);
+    assertAdvice(receipt, "REPLACED", "Sent again to the corrected address.");
+    assertAdvice(
+        second,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+  }
+
+  @Test
+  void enteringTheAddressAgainSendsWhatWasRejectedDuringTheCorrectionOnce() {
+    correctDuringRejectionOfReceipt();
+
+    correct().expect(200);
+    correct().expect(200);
+
+    assertThat(resendsOfOrder()).isOne();
+    assertThat(bodyOf(awaited(replacementOf(receipt)))).contains(RIGHT);
+  }
+
+  @Test
   void limitStopsAllEmailsOfACorrectionOrNone() {
     bounce(sentReceipt(), NO_SUCH_USER);
     UUID second = bounce(sent(request(ADDRESS)), NO_SUCH_USER);
@@ -502,6 +537,17 @@ class SupportActionsIT extends ServiceWithWebhooks {
   private UUID sentReceipt() {
     records().paid(receipt, order);
     return awaited(receipt);
+  }
+
+  private void correctDuringRejectionOfReceipt() {
+    PROVIDER.answers(422, "No such user");
+    PROVIDER.holdResponses();
+    records().paid(receipt, order);
+    eventually().until(() -> PROVIDER.callsFor(receipt) == 1);
+    ORDERS.showsCorrection(order, RIGHT);
+    PROVIDER.releaseResponses();
+    awaitDeadLetter(receipt, "OPEN REJECTED");
+    PROVIDER.reset();
   }
 
   private void rejectedReceipt() {
