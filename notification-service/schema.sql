@@ -110,6 +110,15 @@ begin
             where event_id = event);
 end $$;
 
+CREATE FUNCTION public.address_of_event(payload bytea) RETURNS text
+    LANGUAGE plpgsql STABLE STRICT
+    AS $$
+begin
+    return convert_from(payload, 'UTF8')::json ->> 'customerEmail';
+exception when data_exception then
+    return null;
+end $$;
+
 CREATE FUNCTION public.advance_checkpoint(seen bigint, provider_in_use text) RETURNS bigint
     LANGUAGE plpgsql
     AS $$

@@ -1,8 +1,10 @@
 package id.kabar.notification.inbox;
 
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.operators.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -31,9 +33,15 @@ public class WaitingEmails {
    * The waiting emails that a filter selects.
    *
    * @param first the event ids of the oldest
+   * @param withoutAddress emails that were not compared with the address, because their event has
+   *     none
    */
   public record Matches(
-      long count, @Nullable Instant oldest, @Nullable Instant newest, List<UUID> first) {}
+      long count,
+      @Nullable Instant oldest,
+      @Nullable Instant newest,
+      List<UUID> first,
+      long withoutAddress) {}
 
   private final QueueStatements statements;
   private final TransactionTemplate transaction;
@@ -59,14 +67,23 @@ public class WaitingEmails {
     return statements.query(COUNT_IN_DOUBT, Map.of(), (row, _) -> row.getLong(1)).getFirst();
   }
 
-  /** Finds the emails of these types that were queued at or after one time and before another. */
+  /**
+   * Finds the emails of these types that were queued at or after one time and before another. An
+   * address narrows them to those whose event has it.
+   */
   public Matches matching(
-      List<String> types, @Nullable Instant since, @Nullable Instant until, int limit) {
+      List<String> types,
+      @Nullable StoredAddress to,
+      @Nullable Instant since,
+      @Nullable Instant until,
+      int limit) {
     Map<String, @Nullable Object> parameters = new HashMap<>();
     parameters.put("types", types.toArray(String[]::new));
     parameters.put("receipt", EventTypes.RECEIPT);
     parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
     parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
+    parameters.put("to", to == null ? null : to.exactPattern());
+    parameters.put("withheld", OrderService.WITHHELD);
     parameters.put("limit", limit);
     return statements
         .query(
@@ -74,12 +91,13 @@ public class WaitingEmails {
             parameters,
             (row, _) ->
                 row.getLong("count") == 0
-                    ? new Matches(0, null, null, List.of())
+                    ? new Matches(0, null, null, List.of(), row.getLong("without_address"))
                     : new Matches(
                         row.getLong("count"),
                         row.getTimestamp("oldest").toInstant(),
                         row.getTimestamp("newest").toInstant(),
-                        List.of((UUID[]) row.getArray("first").getArray())))
+                        List.of((UUID[]) row.getArray("first").getArray()),
+                        row.getLong("without_address")))
         .getFirst();
   }
 

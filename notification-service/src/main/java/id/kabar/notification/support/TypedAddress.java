@@ -3,6 +3,9 @@ package id.kabar.notification.support;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.Mailbox;
+import id.kabar.operators.StoredAddress;
+import java.net.IDN;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The field {@code to} of an operator's request. */
@@ -12,6 +15,14 @@ final class TypedAddress {
 
   static @Nullable String optional(@Nullable String typed) {
     return typed == null || typed.isBlank() ? null : read(typed);
+  }
+
+  /** An event may have the domain in Unicode or in Punycode. */
+  static StoredAddress spellings(String typed) {
+    String address = read(typed);
+    int domain = address.lastIndexOf('@') + 1;
+    String unicode = address.substring(0, domain) + IDN.toUnicode(address.substring(domain));
+    return new StoredAddress(List.of(typed.strip(), address, unicode));
   }
 
   /** Returns the address as it is written in an SMTP envelope. */

@@ -43,11 +43,13 @@ class WaitingEmailController {
   /**
    * Selects waiting emails, with the shop's copies of them.
    *
+   * @param to the whole address in the event
    * @param since queued then or later
    * @param until queued before then
    */
   record DiscardWaitingRequest(
       @Nullable String kind,
+      @Nullable String to,
       @Nullable Instant since,
       @Nullable Instant until,
       @Nullable Boolean dryRun,
@@ -59,6 +61,8 @@ class WaitingEmailController {
    * @param oldest when the first match was queued
    * @param inFlight matches that the provider is receiving
    * @param remaining matches that were not examined; repeat the request for them
+   * @param withoutAddress emails that were kept, because their event has no address to compare with
+   *     {@code to}
    */
   record DiscardedEmails(
       boolean dryRun,
@@ -67,7 +71,8 @@ class WaitingEmailController {
       @Nullable Instant newest,
       int discarded,
       int inFlight,
-      long remaining) {}
+      long remaining,
+      long withoutAddress) {}
 
   private final WaitingEmails emails;
   private final EmailKinds kinds;
@@ -86,7 +91,7 @@ class WaitingEmailController {
 
   @Operation(
       operationId = "discardWaitingEmails",
-      summary = "Discard waiting emails by kind and time")
+      summary = "Discard waiting emails by kind, address and time")
   @PostMapping("/discard")
   DiscardedEmails discardMatching(@RequestBody DiscardWaitingRequest request, Principal operator) {
     String kind = request.kind() == null ? "" : request.kind().strip().toLowerCase(Locale.ROOT);
@@ -103,6 +108,7 @@ class WaitingEmailController {
     WaitingEmails.Matches matches =
         emails.matching(
             kinds.typesOf(kind).toList(),
+            request.to() == null ? null : TypedAddress.spellings(request.to()),
             request.since(),
             request.until(),
             dryRun ? 0 : MAX_DISCARDED);
@@ -115,7 +121,8 @@ class WaitingEmailController {
         matches.newest(),
         Collections.frequency(outcomes, DiscardOutcome.DISCARDED),
         Collections.frequency(outcomes, DiscardOutcome.IN_FLIGHT),
-        matches.count() - outcomes.size());
+        matches.count() - outcomes.size(),
+        matches.withoutAddress());
   }
 
   @Operation(operationId = "discardWaitingEmail", summary = "Discard a waiting email")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.RunningService;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.util.List;
@@ -50,6 +51,46 @@ class AccidentsIT extends RunningService {
   }
 
   @Test
+  void discardsOnlyTheEmailsWhoseEventHasTheWholeAddress() throws IOException {
+    GivenRequestedEmail.withLowStock(TEMPLATES);
+    suspendSending();
+    List<UUID> looped =
+        Stream.of("a.ni+1@bücher.example", "A.NI+1@xn--bcher-kva.example")
+            .map(to -> queued(to, "Tea"))
+            .toList();
+    List<UUID> others =
+        Stream.of("ra.ni+1@bücher.example", "a.ni+1@bücher.example.org", "axni1@bücher.example")
+            .map(to -> queued(to, "a.ni+1@bücher.example"))
+            .toList();
+    List<UUID> notCompared =
+        List.of(queued(OrderService.WITHHELD, "Tea"), queued("budi@example.com", "\0"));
+    String filter = "'kind': 'low-stock', 'reason': 'loop of a.ni+1@bücher.example', 'to': '%s'";
+
+    for (String invalid : List.of("", " ", "a.ni", "@bücher.example", "a@b.example,c@d.example")) {
+      assertThat(discard(filter.formatted(invalid)).expect(400).text())
+          .contains("to: must be one address");
+    }
+    JsonNode planned =
+        discard(filter.formatted("a.ni+1@xn--bcher-kva.example") + ", 'dryRun': true")
+            .expect(200)
+            .json();
+    JsonNode done = discard(filter.formatted(" A.ni+1@BÜCHER.example ")).expect(200).json();
+    JsonNode repeated = discard(filter.formatted("a.ni+1@bücher.example")).expect(200).json();
+
+    assertThat(List.of(planned, done, repeated))
+        .map(it -> it.get("matched") + " " + it.get("discarded") + " " + it.get("withoutAddress"))
+        .containsExactly("2 0 2", "2 2 2", "0 0 2");
+    assertThat(looped).map(this::deadLetterOf).containsOnly("DISCARDED WITHDRAWN");
+    assertThat(one(String.class, "select string_agg(a::text, ' ') from dead_letter_audit a"))
+        .contains("loop of")
+        .doesNotContainIgnoringCase("a.ni");
+    notCompared.forEach(
+        id -> post("/waiting-emails/" + id + "/discard", "{\"reason\": \"loop\"}").expect(200));
+    activateSending();
+    others.forEach(this::awaitSent);
+  }
+
+  @Test
   void historyAndPreviewWarnOfAMissingField() throws IOException {
     GivenRequestedEmail.withLowStock(TEMPLATES);
     GivenRequestedEmail email = request("prodcut");
@@ -67,6 +108,15 @@ class AccidentsIT extends RunningService {
     email.event.putObject("details").putObject("data").put(field, "Tea");
     email.publishTo(records());
     return email;
+  }
+
+  private UUID queued(String to, String mentioned) {
+    var email = GivenRequestedEmail.standalone(UUID.randomUUID().toString());
+    email.event.put("customerEmail", to);
+    email.event.putObject("details").putObject("data").put("customerEmail", mentioned);
+    email.publishTo(records());
+    queuedAt(email.eventId, "now");
+    return email.eventId;
   }
 
   private void queuedAt(UUID event, String time) {

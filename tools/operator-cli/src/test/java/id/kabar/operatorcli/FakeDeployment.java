@@ -24,6 +24,9 @@ public final class FakeDeployment implements AutoCloseable {
   /** The response that is sent with HTTP 404. */
   public static final String NOT_FOUND = "{\"status\": 404}";
 
+  /** The response that is sent with HTTP 400. */
+  public static final String BAD_REQUEST = "{\"status\": 400}";
+
   private final HttpServer server;
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -76,7 +79,8 @@ public final class FakeDeployment implements AutoCloseable {
       requests.add(request);
       String response = responses.apply(request);
       byte[] bytes = response.getBytes(UTF_8);
-      exchange.sendResponseHeaders(response.equals(NOT_FOUND) ? 404 : 200, bytes.length);
+      exchange.sendResponseHeaders(
+          Map.of(NOT_FOUND, 404, BAD_REQUEST, 400).getOrDefault(response, 200), bytes.length);
       exchange.getResponseBody().write(bytes);
     }
   }

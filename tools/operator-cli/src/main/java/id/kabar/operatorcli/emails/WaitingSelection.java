@@ -14,13 +14,21 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The waiting emails that an operator discards by kind and time. */
+/** The waiting emails that an operator discards by kind, address and time. */
 final class WaitingSelection extends OperatorCall.Request {
 
   private static final String PATH = "/waiting-emails/discard";
 
   @Option(names = "--kind", description = "Discard the emails of this kind, such as low-stock.")
   @Nullable String kind;
+
+  /** Version 0.7.0 rejects this field. A retry without it would discard other customers' emails. */
+  @Option(
+      names = "--to",
+      paramLabel = "ADDRESS",
+      description =
+          "Only the emails to this whole address; needs notification-service 0.8.0 or later.")
+  @Nullable String to;
 
   @Option(
       names = "--since",
@@ -40,9 +48,11 @@ final class WaitingSelection extends OperatorCall.Request {
   @Nullable String reason;
 
   void requireValid(boolean byEventId) {
-    if (byEventId ? kind != null || since != null || until != null || dryRun : kind == null) {
+    if (byEventId
+        ? kind != null || to != null || since != null || until != null || dryRun
+        : kind == null) {
       throw new IllegalArgumentException(
-          "Specify either an event id or --kind. --since, --until and --dry-run require --kind.");
+          "Specify either an event id or --kind. --to, --since, --until and --dry-run require --kind.");
     }
     if (reason == null && !dryRun) {
       throw new IllegalArgumentException("Discarding emails requires --reason.");
@@ -85,6 +95,11 @@ final class WaitingSelection extends OperatorCall.Request {
         Terminal.caution(
             "The others were being sent. Run 'notifications pause', and repeat this command.");
       }
+    }
+    if (to != null && count(result, "withoutAddress") > 0) {
+      Terminal.caution(
+          "Emails that stay queued, because their events have no address to compare: %s. Discard those by event id.",
+          count(result, "withoutAddress"));
     }
   }
 

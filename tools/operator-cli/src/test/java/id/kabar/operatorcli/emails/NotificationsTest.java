@@ -72,6 +72,47 @@ class NotificationsTest {
   }
 
   @Test
+  void discardByAddressCountsTheEmailsThatItCannotCompare() throws IOException {
+    try (var service = new FakeDeployment("{\"matched\": 0, \"withoutAddress\": 3}")) {
+      var run =
+          service.kabar(
+              "notifications", "discard", "--kind=a", "--to=ani@example.com", "--dry-run");
+
+      assertThat(run.output() + run.errors()).contains("no address to compare: 3.");
+      assertThat(
+              service
+                  .kabar(
+                      "notifications",
+                      "discard",
+                      UUID.randomUUID().toString(),
+                      "--to=ani@example.com",
+                      "--reason=loop")
+                  .errors())
+          .contains("require --kind");
+    }
+  }
+
+  @Test
+  void discardStopsAtAnInstanceThatRejectsTheAddress() throws IOException {
+    String first =
+        """
+        {"matched": 520, "discarded": 500, "remaining": 20, "inFlight": 0, "newest": "2026-12-02T00:00:00Z"}
+        """;
+    try (var service =
+        new FakeDeployment(
+            request -> request.contains("until") ? FakeDeployment.BAD_REQUEST : first)) {
+      var run =
+          service.kabar(
+              "notifications", "discard", "--kind=a", "--to=ani@example.com", "--reason=loop");
+
+      assertThat(run.code()).isNotZero();
+      assertThat(service.requests())
+          .hasSize(2)
+          .allMatch(it -> it.contains("\"to\":\"ani@example.com\""));
+    }
+  }
+
+  @Test
   void statusNamesTheQuotaTheReplyAndTheFallback() throws IOException {
     String status =
         """
