@@ -46,11 +46,15 @@ function matchItem({ id, orderNumber, kind, key, reference, recipient, at, match
  * @param {string} text
  */
 function outcomeOf({ matches, rejectedReports, more, otherDomains, partialAddresses }, text) {
-  if (otherDomains?.length) return `Kabar has no email for “${text}”. These have the same name at another domain: a typing mistake, or another person. Check with the customer.`;
+  const rejection = rejectedReports.length > 0 && 'Kabar rejected the shop’s request, so no email was sent.';
+  if (otherDomains?.length) {
+    const beginning = rejection ? `${rejection} The other results` : `Kabar has no email for “${text}”. These`;
+    return `${beginning} have the same name at another domain: a typing mistake, or another person. Check with the customer.`;
+  }
   if (more) return `The first ${plural(matches.length, 'result')}. Type more to narrow the search.`;
   const open = rejectedReports.length + matches.filter(match => match.latest?.needsAttention).length;
   if (matches.length > 0) return plural(matches.length + rejectedReports.length, 'result') + (open > 0 ? `, ${open} needing attention` : '');
-  if (rejectedReports.length > 0) return 'Kabar rejected the shop’s request, so no email was sent.';
+  if (rejection) return rejection;
   return `Nothing matches “${text}”. Try the beginning of the order number, or ${partialAddresses ? 'the first three or more characters of the' : 'the whole'} address.`;
 }
 

@@ -347,6 +347,22 @@ class EmailListPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void rejectedRequestIsNamedBeforeTheOtherDomains() {
+    var namesake = GivenRequestedEmail.message(null, "Welcome");
+    namesake.event.put("customerEmail", "wati@gmial.com");
+    ORDERS.requested(namesake);
+    ORDERS.directory().rejectedEmail("284", "wati@gmail.com");
+    open("");
+
+    browser.find("#query").sendKeys("wati@gmail.com\n");
+
+    browser.shows("#matches", "possibly another person’s");
+    assertThat(browser.find("#search-status").getText())
+        .startsWith("Kabar rejected the shop’s request")
+        .contains("at another domain");
+  }
+
+  @Test
   void onlyAnOperatorLearnsOfTheSettingForPrivateSubjects() {
     UUID message = sentMessage(null, "message", "Your code");
     open("");
