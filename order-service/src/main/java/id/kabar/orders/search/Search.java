@@ -46,9 +46,11 @@ class Search {
   @Transactional(readOnly = true)
   Result find(SearchText text, boolean partialAddresses) {
     jdbc.sql(SearchSql.USE_INDEXES).query().singleRow();
+    boolean indexed = pending.isEmpty();
+    List<EmailAddress> addresses = text.addresses();
     List<Match> found = new ArrayList<>();
     text.id().ifPresent(id -> found.addAll(byId(id)));
-    text.addresses().forEach(address -> found.addAll(byAddress(address)));
+    addresses.forEach(address -> found.addAll(byAddress(address, indexed)));
     for (String form : text.forms()) {
       found.addAll(byBeginning(Match.Field.ORDER_NUMBER, form));
       found.addAll(byBeginning(Match.Field.REFERENCE, form));
@@ -58,9 +60,9 @@ class Search {
       found.addAll(byBeginning(Match.Field.TRACKING_NUMBER, form));
     }
     found.sort(bestFirst(text));
-    boolean partial = partialAddresses && pending.isEmpty();
+    boolean partial = partialAddresses && indexed;
     List<Match> otherDomains = new ArrayList<>();
-    if (partial && text.addresses().isEmpty()) {
+    if (partial && addresses.isEmpty()) {
       text.addressBeginnings()
           .forEach(form -> found.addAll(byBeginning(Match.Field.ADDRESS, form)));
       // Generated keys begin with anything, and would leave no room for these.
@@ -95,9 +97,9 @@ class Search {
     return jdbc.sql(SearchSql.BY_ID).param("id", id).query(Match.class).list();
   }
 
-  private List<Match> byAddress(EmailAddress address) {
+  private List<Match> byAddress(EmailAddress address, boolean indexed) {
     return jdbc.sql(SearchSql.BY_ADDRESS)
-        .param("built", pending.isEmpty())
+        .param("built", indexed)
         .param("spellings", address.spellings())
         .param("pattern", address.pattern())
         .param("limit", MAX_MATCHES + 1)
