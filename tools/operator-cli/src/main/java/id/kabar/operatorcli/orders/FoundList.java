@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** Prints the orders, emails and rejected reports of an address or a reference. */
 final class FoundList {
 
-  private static final int MAX_SUBJECT_WIDTH = 48;
+  static final int MAX_SUBJECT_WIDTH = 48;
 
   private FoundList() {}
 

@@ -40,6 +40,8 @@ final class Matches {
         + text(latest.hasNonNull("recipient") ? latest : match, "recipient")
         + Emails.origin(latest)
         + (latest.isObject() ? "  " + text(latest, "label") : "")
-        + (latest.hasNonNull("subject") ? "  " + Table.shortened(text(latest, "subject"), 48) : "");
+        + (latest.hasNonNull("subject")
+            ? "  " + Table.shortened(text(latest, "subject"), FoundList.MAX_SUBJECT_WIDTH)
+            : "");
   }
 }
