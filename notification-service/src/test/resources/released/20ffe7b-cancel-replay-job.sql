@@ -1,4 +1,4 @@
--- The statement of versions 0.4.0 to 0.6.0.
+-- The statement of versions 0.4.0 to 0.7.0.
 -- Reopens the dead letters whose emails were not claimed yet. Writes one row if there were any.
 with waiting as (
     delete from inbox

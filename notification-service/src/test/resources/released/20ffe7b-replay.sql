@@ -1,4 +1,4 @@
--- The statement of versions 0.4.0 to 0.6.0.
+-- The statement of versions 0.4.0 to 0.7.0.
 -- Returns dead letters to the inbox with staggered due times. Skips dead letters locked by another transaction. An
 -- operator's replay does not wait for a missing predecessor.
 with paced as materialized (

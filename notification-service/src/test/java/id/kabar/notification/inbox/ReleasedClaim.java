@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The claim statement of version 0.6.0, for a provider with idempotency keys. */
+/** The claim statement of version 0.7.0, for a provider with idempotency keys. */
 final class ReleasedClaim {
 
   private static final String SQL =
-      SqlFile.read(ReleasedClaim.class, "/released/9aaf265-claim.sql")
-          .replaceAll(":large|:bulk", "false");
+      SqlFile.read(ReleasedClaim.class, "/released/95fbc1c-claim.sql")
+          .replaceAll(":large|:bulk|:secretsTurn", "false");
 
   private ReleasedClaim() {}
 
@@ -19,13 +19,19 @@ final class ReleasedClaim {
   static List<String> claimOne(GivenStore store) {
     Map<String, Object> parameters =
         new HashMap<>(
-            Map.of("mode", "ACTIVE", "seen", 0L, "dueFrom", "-infinity", "maxSmallBytes", 204_800));
+            Map.of(
+                "mode",
+                "ACTIVE",
+                "requiredPosition",
+                0L,
+                "dueFrom",
+                "-infinity",
+                "maxSmallBytes",
+                204_800));
     List.of("limit", "window", "maxRedrives").forEach(name -> parameters.put(name, 1));
     List.of("lifetime", "maxWait").forEach(name -> parameters.put(name, "1 hour"));
-    List.of("fixedBytes", "keyWindows").forEach(name -> parameters.put(name, "{}"));
-    List.of("claim", "sendingThrough", "fallback").forEach(name -> parameters.put(name, "smtp"));
-    List.of("withoutAttachments", "withoutBrands", "withoutMessages", "secretsTurn")
-        .forEach(name -> parameters.put(name, false));
+    List.of("fixedBytes", "keyWindows", "fallback").forEach(name -> parameters.put(name, "{}"));
+    List.of("claim", "sendingThrough").forEach(name -> parameters.put(name, "smtp"));
     return store.statements.query(SQL, parameters, (row, _) -> row.getString("status"));
   }
 }

@@ -222,5 +222,6 @@ class OperatorIT extends RunningService {
     assertThat(ReleasedApi.missingFrom(api, "20ffe7b")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "33e5667")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "9aaf265")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
   }
 }

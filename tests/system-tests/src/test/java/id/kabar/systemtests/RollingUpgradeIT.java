@@ -125,6 +125,14 @@ class RollingUpgradeIT {
 
       exchange(stack, today, released);
       assertThat(kabar.provider().acceptedInAll()).isEqualTo(NOTES);
+      // Whether or not the released version knows the field, the waiting emails must arrive.
+      var loop = Map.of("kind", "note", "to", "looped@example.com", "reason", "a loop");
+      assertThat(
+              kabar
+                  .management(Kabar.NOTIFICATION)
+                  .call("POST", "/waiting-emails/discard", loop)
+                  .status())
+          .isIn(200, 400);
       kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "the exchange"));
       requestNotes(kabar, "after");
 

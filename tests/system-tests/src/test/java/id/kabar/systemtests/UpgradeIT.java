@@ -15,6 +15,7 @@ import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Operator.Letter;
 import id.kabar.systemtests.Shop.Purchase;
 import id.kabar.testservers.Database;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -163,33 +164,51 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"UpgradeIT", "ReleasedServerIT"})
   void dataOf9aaf265OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("9aaf265"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      List<String> waiting = List.of("mime2", "mime3", "mime4", "bulk1");
-      Map<String, List<String>> subjects =
-          new HashMap<>(Map.of("mime1", List.of(), "attention1", List.of()));
-      waiting.forEach(name -> subjects.put(name, List.of(name)));
-      resumeAndAssertMessagesAndChanges(kabar, subjects);
-
-      waiting.forEach(name -> assertTextIsIntact(kabar, name));
-      List.of("mime3", "bulk1").forEach(key -> assertPrivate(kabar, key));
-      assertPreviewed(kabar, "key=mime1", "Order mime1");
-      assertThat(
-              kabar
-                  .management(Kabar.NOTIFICATION)
-                  .get("/orders?orderNumber=M/1")
-                  .findValuesAsString("subject"))
-          .contains("Order mime1");
-      assertThat(outcomeOf(kabar, "mime1")).startsWith("sent ");
-      assertThat(outcomeOf(kabar, "attention1")).matches("attention .+ REJECTED");
-
-      assertThat(kabar.operator().replay("REJECTED", 10)).isOne();
-
-      Kabar.patiently("the outcome of the replay")
-          .until(() -> outcomeOf(kabar, "attention1").startsWith("sent "));
-      assertTextIsIntact(kabar, "attention1");
+      resumeAndAssertMimeMessages(kabar);
+      reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
     }
+  }
+
+  @Test
+  void dataOf95fbc1cOpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("95fbc1c"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      resumeAndAssertMimeMessages(kabar);
+      assertWelcomeIsSent(kabar);
+      assertHasMetricsOf("95fbc1c", kabar);
+    }
+  }
+
+  /** Checks what every archive since 9aaf265 has. */
+  private static void resumeAndAssertMimeMessages(Kabar kabar) throws IOException {
+    List<String> waiting = List.of("mime2", "mime3", "mime4", "bulk1");
+    Map<String, List<String>> subjects =
+        new HashMap<>(Map.of("mime1", List.of(), "attention1", List.of()));
+    waiting.forEach(name -> subjects.put(name, List.of(name)));
+    resumeAndAssertMessagesAndChanges(kabar, subjects);
+
+    waiting.forEach(name -> assertTextIsIntact(kabar, name));
+    List.of("mime3", "bulk1").forEach(key -> assertPrivate(kabar, key));
+    assertPreviewed(kabar, "key=mime1", "Order mime1");
+    assertThat(
+            kabar
+                .management(Kabar.NOTIFICATION)
+                .get("/orders?orderNumber=M/1")
+                .findValuesAsString("subject"))
+        .contains("Order mime1");
+    assertThat(outcomeOf(kabar, "mime1")).startsWith("sent ");
+    assertThat(outcomeOf(kabar, "attention1")).matches("attention .+ REJECTED");
+
+    assertThat(kabar.operator().replay("REJECTED", 10)).isOne();
+
+    Kabar.patiently("the outcome of the replay")
+        .until(() -> outcomeOf(kabar, "attention1").startsWith("sent "));
+    assertTextIsIntact(kabar, "attention1");
   }
 
   private static void assertTextIsIntact(Kabar kabar, String customer) {

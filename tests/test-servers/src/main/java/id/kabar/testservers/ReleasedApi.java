@@ -6,22 +6,29 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares a service's OpenAPI description with what a released version offered. */
 public final class ReleasedApi {
 
   private ReleasedApi() {}
 
-  /** Returns the lines of {@code released/RELEASE-api.txt} that the description lacks. */
+  /** Returns the release's routes, parameters and fields that the description lacks. */
   public static List<String> missingFrom(JsonNode description, String release) throws IOException {
     Set<String> offered = offers(description);
-    return new ClassPathResource("released/" + release + "-api.txt")
-        .getContentAsString(UTF_8)
-        .lines()
-        .filter(line -> !offered.contains(line))
-        .toList();
+    return offersOf(release).filter(line -> !offered.contains(line)).toList();
+  }
+
+  /** The fixtures up to 0.6.0 are lists of lines, and the later ones whole descriptions. */
+  private static Stream<String> offersOf(String release) throws IOException {
+    var lines = new ClassPathResource("released/" + release + "-api.txt");
+    var description = new ClassPathResource("released/" + release + "-openapi.json");
+    return lines.exists()
+        ? lines.getContentAsString(UTF_8).lines()
+        : offers(JsonMapper.shared().readTree(description.getContentAsByteArray())).stream();
   }
 
   /** A line for each route, parameter and field. */

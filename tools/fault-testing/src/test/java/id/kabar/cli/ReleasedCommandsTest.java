@@ -31,7 +31,8 @@ class ReleasedCommandsTest {
         "/released/5c86e2f-commands.txt",
         "/released/20ffe7b-commands.txt",
         "/released/33e5667-commands.txt",
-        "/released/9aaf265-commands.txt"
+        "/released/9aaf265-commands.txt",
+        "/released/95fbc1c-commands.txt"
       })
   void commandIsThereWithItsOptions(String released) {
     CommandLine command = KABAR;

@@ -8,6 +8,7 @@ import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
+import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FakeProvider;
@@ -16,6 +17,7 @@ import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.sending.failure.FailureClassifier;
+import id.kabar.support.mime.RawMessage;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -83,7 +85,7 @@ class ReleasedProviderApiTest {
     "56b6b35, false, false, false",
     "5c86e2f, true, false, false",
     "20ffe7b, true, true, false",
-    "33e5667, true, true, true" // 9aaf265 has the same example
+    "33e5667, true, true, true" // 9aaf265 and 95fbc1c have the same example
   })
   void mailgunExampleCompilesAndSends(
       String release,
@@ -189,7 +191,45 @@ class ReleasedProviderApiTest {
     assertThat(JsonMapper.shared().writeValueAsString(email)).doesNotContain("bulk");
   }
 
-  /** The manuals of 5c86e2f to 9aaf265 have the same example. */
+  @Test
+  void instructionsKeepTheirReleasedConstructorMethodsAndJson()
+      throws ReflectiveOperationException {
+    Class<String> text = String.class;
+    Class<Boolean> flag = boolean.class;
+    Email email =
+        Email.class
+            .getConstructor(
+                text,
+                text,
+                text,
+                text,
+                text,
+                text,
+                Map.class,
+                List.class,
+                flag,
+                flag,
+                RawMessage.class)
+            .newInstance(
+                "f",
+                "t",
+                "s",
+                "x",
+                "h",
+                "r@shop.example",
+                Map.of(),
+                List.of(),
+                false,
+                false,
+                RawMessage.EMPTY);
+
+    assertThat(EmailProvider.class.getMethod("hasFieldFor", text).isDefault()).isTrue();
+    assertThat(email.instructionsOrEmpty().values("X-Tag")).isEmpty();
+    assertThat(email.replyAddresses().getFirst().address()).isEqualTo("r@shop.example");
+    assertThat(JsonMapper.shared().writeValueAsString(email)).doesNotContain("instructions");
+  }
+
+  /** The manuals of 5c86e2f to 95fbc1c have the same example. */
   @Test
   void pickupExampleOf56b6b35CompilesAndLoads(@TempDir Path folder) throws IOException {
     build("56b6b35", "PickupEmail", folder);

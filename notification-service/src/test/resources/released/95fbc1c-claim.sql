@@ -1,14 +1,15 @@
 -- Locks the emails of one lane that have been due longest, decides the status of each, and claims those that are ready.
--- Secret emails and the others take turns, and either may use all turns.
+-- The mode is ACTIVE; while the primary provider is suspended, it is PROBE, UNTRIED_PROBE or FALLBACK.
+-- The functions are in schema.sql.
 with due as materialized (
-    with permitted as materialized (
+    with permitted as materialized ( -- no row unless the provider's state permits this mode, and no restore is suspected
         select from provider_permission
-        where case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end
-          and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
+        where case :mode when 'ACTIVE' then active when 'PROBE' then probe else fallback end -- that is, not paused
+          and (select ledger_status(server, position, :requiredPosition) <> 'UNVERIFIED' from ledger_checkpoint where only_row)
     )
     select locked.*, priority = 'SECRET' as secret,
            (select max(value::bigint) from jsonb_each_text(cast(:fixedBytes as jsonb))
-            where :fixedBytes <> '{}' and (key = type or type is null)) as fixed_size
+            where :fixedBytes <> '{}' and (key = type or type is null)) as fixed_size -- the files that its templates attach
     from unnest(case when :bulk then array['BULK'] else array['SECRET', 'ORDINARY'] end) wanted
     cross join lateral (
         select *
@@ -21,19 +22,24 @@ with due as materialized (
         for update skip locked) locked
 ), inspected as materialized (
     select i.*, size.bytes, p.claim_expires_at, p.last_failed_at,
-           case when p.state in ('SENT', 'ERASED') then 'FINISHED'
-                when claim_is_live(p.claim_expires_at, cast(:lifetime as interval)) then 'HELD'
-                when i.expires_at <= now() then 'EXPIRED'
-                when not i.large and size.bytes > :maxSmallBytes then 'LARGE'
-                when :withoutAttachments and coalesce(i.file_size, i.fixed_size) is not null then 'BLOCKED'
-                when :withoutBrands and p.unknown_since is null and i.branded then 'BLOCKED'
-                when :withoutMessages and p.unknown_since is null and i.message_size is not null then 'BLOCKED'
-                when :mode = 'FALLBACK' and p.unknown_since is not null
-                     and p.unknown_provider is distinct from :fallback then 'BLOCKED'
-                when p.unknown_since <= (select wanted_at from outcome_recovery where wanted_at > now() - interval '1 hour') -- its row may say "discarded"
-                     and idempotency_key_is_valid(p.unknown_since, p.unknown_provider, cast(:keyWindows as json)) then 'BLOCKED'
+           case when p.state in ('SENT', 'ERASED')
+                    then 'DUPLICATE'
+                when claim_is_live(p.claim_expires_at, cast(:lifetime as interval))
+                    then 'WAITS_FOR_OTHER_CLAIM'
+                when i.expires_at <= now()
+                    then 'EXPIRED'
+                when not i.large and size.bytes > :maxSmallBytes
+                    then 'TOO_LARGE_FOR_LANE'
+                when :mode = 'FALLBACK'
+                     and needs_primary_provider(cast(:fallback as json), coalesce(i.file_size, i.fixed_size) is not null,
+                                                i.branded, i.message_size is not null, p.unknown_since, p.unknown_provider)
+                    then 'WAITS_FOR_PRIMARY_PROVIDER'
+                when p.unknown_since is not null
+                     and waits_for_restored_outcome(p.unknown_since, p.unknown_provider, cast(:keyWindows as json))
+                    then 'WAITS_FOR_RESTORED_OUTCOME'
                 when waits_for_earlier_email(i.order_id, i.sequence, i.arrived, i.follows, i.copy_of is not null,
-                                             i.since, cast(:maxWait as interval), :maxRedrives) then 'BLOCKED'
+                                             i.since, cast(:maxWait as interval), :maxRedrives)
+                    then 'WAITS_FOR_EARLIER_EMAIL'
                 else 'READY'
            end as status
     from due i
@@ -42,39 +48,40 @@ with due as materialized (
 ), probe as ( -- one probe at a time across all instances
     update provider
     set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
-    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes'
+    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes' -- later, the clock was set back
                      when 'UNTRIED_PROBE' then shut_until is not null and untried_probe_at <= now()
           end
       and exists (select from inspected where status = 'READY' and (:mode = 'PROBE' or last_failed_at is null))
     returning true
-), ready as materialized (
+), ready as materialized ( -- secret emails and the others take turns, and either may use all turns
     select *,
            2 * row_number() over (partition by secret order by last_failed_at nulls first, due_at)
-             - (secret = :secretsTurn)::int as turn
+             - (secret = :secretsTurn)::int as turn -- 1, 3, 5 for the side whose turn it is
     from inspected
     where status = 'READY' and (:mode in ('ACTIVE', 'FALLBACK') or exists (select from probe))
     order by case when :mode in ('PROBE', 'UNTRIED_PROBE') then last_failed_at end nulls first, turn
     limit :limit
 ), postponed as ( -- so that the next claim does not read them again
     update inbox i
-    set due_at = (select case status when 'HELD' then claim_expires_at
+    set due_at = (select case status when 'WAITS_FOR_OTHER_CLAIM' then claim_expires_at
                                      else now() + least(greatest((now() - since) / 8, interval '200 ms'), interval '15 s')
                          end
                   from inspected where event_id = i.event_id)
-    where event_id = any(array(select event_id from inspected where status in ('HELD', 'BLOCKED', 'EXPIRED')))
+    where event_id = any(array(select event_id from inspected where status not in ('READY', 'TOO_LARGE_FOR_LANE', 'DUPLICATE')))
 ), moved as (
     update inbox
     set large = true
-    where event_id = any(array(select event_id from inspected where status = 'LARGE'))
+    where event_id = any(array(select event_id from inspected where status = 'TOO_LARGE_FOR_LANE'))
 ), removed as (
     delete from inbox
-    where event_id = any(array(select event_id from inspected where status = 'FINISHED'))
+    where event_id = any(array(select event_id from inspected where status = 'DUPLICATE'))
 )
-(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported, copy_of, bytes as attachment_bytes, secret,
+(select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported as replayed, copy_of, bytes as attachment_bytes, secret,
         unknown_since, unknown_provider, unknown_attempts, sender_form, former_bodies,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
  from ready
+ -- The function writes the claims to the ledger, and returns the unknown outcomes from before them.
  join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, ''),
                    older_version => false) c
    on c.event = event_id
