@@ -1,0 +1,124 @@
+#!/usr/bin/env bash
+# Has an unpacked release write the data that UpgradeIT expects, and records its APIs and metrics.
+set -euo pipefail
+usage='Usage: write-data.sh RELEASE_FOLDER COMMIT'
+release=$(realpath "${1:?$usage}") commit=${2:?$usage}
+here=$(cd "$(dirname "$0")" && pwd)
+orders=http://127.0.0.1:14080 stub=http://127.0.0.1:14089
+
+kabar() { "$release/bin/kabar" --data "$work/rel" --port-offset 6000 "$@"; }
+http() { curl --silent --show-error --fail-with-body "$@"; }
+operator() { http --user "operator:$(cat "$work/rel/operator-password")" "http://127.0.0.1:$1"; }
+sql() { psql --no-psqlrc --tuples-only --no-align --command="$2" "postgresql://postgres:postgres@127.0.0.1:21432/$1"; }
+post() { http "$orders/$1" --json "$2" && echo; }
+row() { sql shop "insert into kabar_outbox (type, payload) values ('$1', '$2')"; }
+
+# DATABASE NUMBER ROWS
+await_count() {
+  for _ in $(seq 120); do
+    if [ "$(sql "$1" "select count(*) from $3")" = "$2" ]; then return; fi
+    sleep 1
+  done
+  echo "Expected $2 rows in $3, but found $(sql "$1" "select count(*) from $3")." >&2
+  return 1
+}
+
+# Each prints a report: NAME [FURTHER_FIELDS]
+about() { jq --null-input --compact-output "{orderNumber: \"R/$1\"} + {${2:-}}"; }
+email() { jq --null-input --compact-output "{key: \"$1\", to: \"$1@example.com\"} + {${2:-}}"; }
+order() {
+  about "$1" 'customerEmail: "'"$1"'@example.com", currency: "EUR", items: [{name: "Tea", quantity: 3, unitAmount: 800}],
+    shippingAmount: 490, discountAmount: 200, taxAmount: 176, taxIncluded: true, totalAmount: 2690, data: {paymentMethod: "Card"}, '"${2:-}"
+}
+low_stock() { email "$1" 'kind: "low-stock", data: {name: "Tea", sku: "T-1", left: 3}'; }
+written() {
+  email "$1" 'message: {subject: "Grüße '"$1"'", html: "<p>Hello <img src=cid:logo></p>", fromName: "Tea", replyTo: "help@example.com"},
+    attachments: [{name: "logo.gif", contentId: "logo", content: "R0lGODlhAQABAAAAACw="}], '"${2:-}"
+}
+# A third argument is a further header.
+mime() {
+  email "$1" 'message: {mime: "'"$(printf '%s\r\n' 'From: Tea <post@tea.example>' "To: $1@example.com" "Subject: Order $1" "${@:3}" \
+    'Content-Type: text/plain; charset=utf-8' 'Content-Transfer-Encoding: 8bit' '' 'Grüße, 12 €' | base64 --wrap=0)"'"}, '"${2:-}"
+}
+
+pay() { post payments "$(order "$@")"; }
+ship() { post shipments "$(about "$1" 'reference: "1"')"; }
+refund() { post refunds "$(about "$1" 'reference: "1", amount: 800')"; }
+
+write_finished_emails() {
+  http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 422, "address": "^(rejected|attention)"}'
+  for name in mailed1 mailed2 rejected1 erased1 cancelled1; do pay $name; done
+  ship mailed1
+  refund mailed1
+  post orders "$(order pending1)"
+  post orders "$(order later1 'payLater: true')"
+  post orders "$(order revised1 'payLater: true, revision: 1')"
+  post orders "$(order revised1 'payLater: true, revision: 2, shippingAmount: 590, totalAmount: 2790')"
+  post cancellations "$(about revised1 'revision: 3')"
+  post emails "$(low_stock requested1)"
+  post emails "$(email notemplate1 'kind: "welcome"')"
+  row payment "$(order row1)"
+  row payment "$(order badrow1 'totalAmount: 269000')"
+  row email "$(written written1 'reference: "W/1"')"
+  row email "$(mime mime1 'reference: "M/1"')"
+  row email "$(mime attention1 'reference: "M/9"')"
+  await_count shop 4 "kabar_outbox where outcome is not null and payload like '%1@example.com%'"
+  await_count notifications 3 dead_letter
+  await_count notifications 0 inbox
+  http --request DELETE $stub/__admin/faults
+  kabar erase --address erased1@example.com --on local
+}
+
+fill_inbox() {
+  kabar notifications pause --reason fixture --on local
+  pay ininbox1
+  ship ininbox1
+  refund ininbox1
+  pay attached1 'attachments: [{name: "Rechnung ä.txt", content: "MTIgRVVS"}]'
+  pay branded1 'brand: "tea"'
+  pay mistyped1
+  post corrections "$(about mistyped1 'customerEmail: "corrected1@example.com"')"
+  post cancellations "$(about cancelled1)"
+  post emails "$(low_stock requested2)"
+  post emails "$(written written2 'reference: "W/2"')"
+  post emails "$(written private1)"
+  row email "$(mime mime2 'reference: "M/1"')"
+  row email "$(mime mime3)"
+  row email "$(mime bulk1 '' 'Precedence: bulk')"
+  await_count shop 2 "kabar_outbox where type like 'kabar-%'"
+  post emails "$(email secret1 'kind: "password-reset", secret: true, expiresAt: (now + 60 | todate), data: {resetUrl: "https://shop.example/1"}')"
+  await_count notifications 15 inbox
+}
+
+# SERVICE MANAGEMENT_PORT API_PORT
+record_contracts() {
+  operator "$2/actuator/prometheus" | awk '$2 == "TYPE" && $3 ~ /^(orders|outbox|notification)_/ { print $3 }' >"$here/$commit-$1-metrics.txt"
+  operator "$3/v3/api-docs" >"$here/../../../../../../$1/src/test/resources/released/$commit-openapi.json"
+}
+
+fill_kafka_and_both_outboxes() {
+  kabar stop notification-service
+  pay inkafka1
+  ship inkafka1
+  await_count orders 0 outbox_event
+  kabar outbox pause --reason fixture --on local
+  pay inoutbox1
+  refund inoutbox1
+  ship mailed2
+  kabar stop order-service
+  row payment "$(order row2)"
+  row email "$(written written3)"
+  row email "$(mime mime4 'reference: "M/1"')"
+}
+
+work=$(mktemp -d)
+trap 'kabar down --wipe; rm -r "$work"' EXIT
+EMAIL_TEMPLATES=$here/20ffe7b-templates EMAIL_LANGUAGES=de EMAIL_KINDS_REFUND_COPY_TO=accounting@example.com kabar up --detach
+write_finished_emails
+fill_inbox
+record_contracts order-service 15080 14080
+record_contracts outbox-relay 15081 15081
+record_contracts notification-service 15082 15082
+fill_kafka_and_both_outboxes
+kabar down
+"$here/pack-data.sh" "$work" "$commit"
