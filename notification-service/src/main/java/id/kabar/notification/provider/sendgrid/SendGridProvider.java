@@ -186,7 +186,8 @@ final class SendGridProvider implements HttpEmailProvider {
   }
 
   private static @Nullable FailureKind hint(String field, String message) {
-    if (Stream.of("personalizations.0.to", "attachments", "asm").anyMatch(field::startsWith)) {
+    if (Stream.of("personalizations.0.to", "attachments", "asm", "ip_pool")
+        .anyMatch(field::startsWith)) {
       return FailureKind.RECIPIENT;
     }
     if (field.startsWith("from") || field.startsWith("reply_to")) {

@@ -172,6 +172,7 @@ class SendGridProviderTest extends ProviderContract {
     "400, from.email, Does not contain a valid address., ACCOUNT",
     "400, attachments.0.content, Is required., RECIPIENT",
     "400, asm.group_id, The group is unknown., RECIPIENT",
+    "400, ip_pool_name, The pool is not valid for your account., RECIPIENT",
     "400, subject, The subject is required., REJECTED",
     "401, '', Maximum credits exceeded, QUOTA",
     "401, '', The provided authorization grant is invalid, ACCOUNT",
