@@ -49,7 +49,7 @@ class FailureMetrics {
     this.statements = statements;
     this.rules = rules;
     gauge("dead_letters.needing_operator", Sample::needingOperator)
-        .description("Dead letters on which a person must act, except wrong addresses")
+        .description("Dead letters on which a person must act, except wrong addresses and opt-outs")
         .register(meters);
     gauge("dead_letters.needing_operator.oldest", Sample::oldestSeconds)
         .description("Time since the last failure of the oldest of them")
@@ -94,11 +94,12 @@ class FailureMetrics {
     long oldest = 0;
     WrongAddresses wrong = WrongAddresses.NONE;
     for (Group each : groups) {
-      if (each.reply() != null
-          && Situation.ofFailure(each.cause(), each.reply()).isWrongAddress()) {
+      Situation situation =
+          each.reply() == null ? Situation.FAILED : Situation.ofFailure(each.cause(), each.reply());
+      if (situation.isWrongAddress()) {
         long unsent = each.cause().isReported() ? 0 : each.lastHour();
         wrong = wrong.plus(each.open(), each.lastHour(), unsent, each.latestAt());
-      } else {
+      } else if (situation != Situation.UNSUBSCRIBED) {
         needingOperator += each.open();
         oldest = Math.max(oldest, each.oldestSeconds());
       }

@@ -1,9 +1,8 @@
 package id.kabar.notification.provider;
 
-import java.util.List;
+import id.kabar.notification.provider.Meaning.Blame;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why an email did not reach its mailbox, as far as a status code of RFC 3463, the server's words
@@ -11,77 +10,57 @@ import java.util.stream.Stream;
  */
 public enum BounceReason {
   /** The mailbox or its domain does not exist, or the address is malformed. */
-  ADDRESS_UNKNOWN(
-      "user unknown",
-      ReportKind.BAD_ADDRESS.pattern(),
-      "\\b(unknown|no such|invalid|non-?existent) (user|recipient|mailbox)\\b",
-      "\\b(user|mailbox|recipient) (is )?(unknown|not found)\\b",
-      "\\b(user|mailbox|recipient|address|email account)\\b.{0,30}\\bdoes ?n.t exist",
-      "\\bno mailbox\\b",
-      "\\b(invalid|error parsing) [`']to[`']", // the APIs of Resend and Postmark
-      "\\.to\\.\\d.{0,20}does not contain a valid address", // SendGrid's API
-      "\\bBadEmailAddress\\b", // Postmark
-      "(?-i:\\bInvalid( Address)?$)"), // SendGrid
-
-  /** Reply code 552 alone is not enough: servers also use it for an email that is too large. */
-  MAILBOX_FULL(
-      "mailbox full",
-      "(?<![\\d.])[45]\\.2\\.2(?!\\.?\\d)",
-      "\\b(mailbox|inbox) ?(is )?(full|over ?quota|out of storage|quota exceeded)",
-      "\\b(user|recipient|reach) (is )?over ?quota"),
-
-  /** The provider did not try, because of an earlier bounce, complaint or opt-out. */
-  SUPPRESSED(
-      "suppressed",
-      "suppress",
-      "marked as inactive|ManuallyDeactivated", // Postmark
-      "(Bounced|Spam Reporting|Unsubscribed) Address"), // SendGrid
-
+  ADDRESS_UNKNOWN("user unknown"),
+  /** The mailbox exists, but takes no email. */
+  MAILBOX_DISABLED("recipient disabled"),
+  MAILBOX_FULL("mailbox full"),
+  /** The provider did not try, because of an earlier bounce or complaint. */
+  SUPPRESSED("suppressed"),
+  /** The provider did not try, because the recipient has opted out. */
+  UNSUBSCRIBED("unsubscribed"),
   /** A filter rejected the content or the sender. */
-  BLOCKED(
-      "blocked",
-      "\\b(spam|blocked|reputation|unsolicited|virus)\\b",
-      "\\b(black|block) ?list",
-      "content ?rejected|bad content|\\bdmarc",
-      "(Spam|Virus)Notification", // Postmark
-      "(?-i:\\bContent$)"); // SendGrid
+  BLOCKED("blocked"),
+  /** The sender's domain failed the receiving server's authentication. */
+  UNAUTHENTICATED("blocked by SPF, DKIM or DMARC");
 
-  /** Servers use the same codes and words for the sender's own mailbox. */
-  private static final Pattern ABOUT_SENDER =
-      Pattern.compile(
-          "sender (address|verif)|\\bfrom[`']? address|submission", Pattern.CASE_INSENSITIVE);
-
-  /** An address can fail verification temporarily, as during a DNS outage. */
-  private static final Pattern TEMPORARY = Pattern.compile("^(?i:smtp;? ?)?4\\d\\d\\b");
-
-  /** Its parts are not the server's words. */
-  private static final Pattern ADDRESS = Pattern.compile("(?<!\\S)[^\\s@]*+@\\S+");
-
+  /** Stored in place of a reply. {@link Meaning} reads them as the same reason. */
   private final String words;
-  private final Pattern evidence;
 
-  BounceReason(String words, String... evidence) {
+  BounceReason(String words) {
     this.words = words;
-    this.evidence = Pattern.compile(String.join("|", evidence), Pattern.CASE_INSENSITIVE);
   }
 
   /**
    * Reads {@link FailureReport#masked()}, the detail of a {@link DeliveryReport}, or a server's
    * reply.
    *
-   * @return empty if the text states no reason, or contradicts itself
+   * @return empty if the text states no reason
    */
   public static Optional<BounceReason> of(String failure) {
-    String text = ADDRESS.matcher(failure).replaceAll("").strip();
-    if (ABOUT_SENDER.matcher(text).find()
-        || failedAt(text, Stage.CONNECT, Stage.TLS, Stage.LOGIN, Stage.SENDER)) {
-      return Optional.empty();
-    }
-    if (SUPPRESSED.isStatedBy(text)) {
-      return Optional.of(SUPPRESSED); // SES reports it with the status of an unknown mailbox
-    }
-    List<BounceReason> stated = Stream.of(values()).filter(each -> each.isStatedBy(text)).toList();
-    return stated.size() == 1 ? Optional.of(stated.getFirst()) : Optional.empty();
+    var reply = new Reply(failure);
+    boolean sawRecipient = !reply.failedAt(Stage.CONNECT, Stage.TLS, Stage.LOGIN, Stage.SENDER);
+    return Optional.ofNullable(sawRecipient ? statedBy(reply) : null);
+  }
+
+  private static @Nullable BounceReason statedBy(Reply reply) {
+    return switch (reply.meaning()) {
+      case UNSUBSCRIBED -> UNSUBSCRIBED;
+      case SUPPRESSED -> SUPPRESSED;
+      case DOMAIN_AUTHENTICATION -> UNAUTHENTICATED;
+      // A mailbox can fail verification temporarily, but Postfix only defers a mistyped domain.
+      case ADDRESS_UNKNOWN,
+          DOMAIN_UNKNOWN,
+          BAD_DESTINATION,
+          MAILBOX_UNAVAILABLE,
+          PROBABLY_UNKNOWN ->
+          reply.isTemporary() && !reply.names(Meaning.DOMAIN_UNKNOWN) ? null : ADDRESS_UNKNOWN;
+      case MAILBOX_DISABLED, MAILBOX_STATUS, PROBABLY_DISABLED ->
+          reply.isTemporary() ? null : MAILBOX_DISABLED;
+      // After the data, a full mailbox may be the one that keeps the sender's sent emails.
+      case MAILBOX_FULL, PROBABLY_FULL ->
+          reply.failedAt(Stage.DATA, Stage.END_OF_DATA) ? null : MAILBOX_FULL;
+      default -> reply.names(Meaning.REPUTATION, Meaning.CONTENT, Meaning.BLOCKED) ? BLOCKED : null;
+    };
   }
 
   /**
@@ -89,25 +68,18 @@ public enum BounceReason {
    * the receiving server's reply adds. The reply is not stored, because it may quote the address.
    */
   public static String detail(String category, String reply) {
-    return of(reply)
-        .filter(reason -> !reason.isStatedBy(category))
-        .map(
-            reason ->
-                category.isBlank() ? reason.words : category.strip() + " (" + reason.words + ")")
-        .orElse(category);
+    String detail =
+        of(reply)
+            .filter(reason -> reason != of(category).orElse(null))
+            .map(reason -> with(category, reason.words))
+            .orElse(category);
+    // The server's reply overrules the provider's category.
+    return new Reply(reply).blames(Blame.SENDER) && new Reply(detail).blames(Blame.RECIPIENT)
+        ? with(detail, "sender rejected")
+        : detail;
   }
 
-  private static boolean failedAt(String text, Stage... stages) {
-    return Stream.of(stages).map(Stage::tag).anyMatch(text::contains);
-  }
-
-  private boolean isStatedBy(String text) {
-    return evidence.matcher(text).find()
-        && switch (this) {
-          case ADDRESS_UNKNOWN -> !TEMPORARY.matcher(text).find();
-          // After the data, a full mailbox may be the one that keeps the sender's sent emails.
-          case MAILBOX_FULL -> !failedAt(text, Stage.DATA, Stage.END_OF_DATA);
-          case SUPPRESSED, BLOCKED -> true;
-        };
+  private static String with(String category, String words) {
+    return category.isBlank() ? words : category.strip() + " (" + words + ")";
   }
 }

@@ -1,5 +1,6 @@
 package id.kabar.notification.provider;
 
+import id.kabar.notification.provider.Meaning.Blame;
 import java.util.regex.Pattern;
 
 /** What a delivery report states. Every kind proves that the provider accepted the request. */
@@ -20,11 +21,8 @@ public enum ReportKind {
   /** The customer marked the email as spam. */
   COMPLAINED;
 
-  /** The status codes of RFC 3463 for a bad destination, but not part of an IP address. */
-  static final Pattern BAD_ADDRESS = Pattern.compile("(?<![\\d.])5\\.1\\.(?:[1236]|10)(?!\\.?\\d)");
-
-  private static final Pattern MAILBOX_FULL =
-      Pattern.compile("(?<![\\d.])[45]\\.2\\.2(?!\\.?\\d)|^(?:smtp; ?)?552\\b");
+  /** The reply code for a full mailbox, and for an email that is too large. */
+  private static final Pattern NO_ROOM = Pattern.compile("(?:smtp; ?)?552\\b");
 
   /** Whether the email will not arrive. */
   public boolean isFailure() {
@@ -32,15 +30,24 @@ public enum ReportKind {
   }
 
   /**
-   * Classifies a bounce, after which the provider has stopped trying. The receiving server's status
-   * code takes precedence, because providers disagree on what is permanent.
+   * Classifies a bounce, after which the provider has stopped trying. The receiving server's reply
+   * takes precedence, because providers disagree on what is permanent.
    *
    * @param permanent whether the provider blames the address
    * @param reply the receiving server's reply or status code; may be empty
    */
   public static ReportKind ofBounce(boolean permanent, String reply) {
-    return BAD_ADDRESS.matcher(reply).find() || (permanent && !MAILBOX_FULL.matcher(reply).find())
-        ? BOUNCED
-        : FAILED;
+    var read = new Reply(reply);
+    if (read.blames(Blame.SENDER) || read.blames(Blame.MESSAGE)) {
+      return FAILED;
+    }
+    if (read.names(Meaning.BAD_DESTINATION) && !read.isTemporary()) {
+      return BOUNCED;
+    }
+    boolean mayPass =
+        read.names(Meaning.MAILBOX_FULL, Meaning.MAILBOX_BUSY)
+            || read.meaning() == Meaning.TRY_LATER
+            || NO_ROOM.matcher(reply).lookingAt();
+    return permanent && !mayPass ? BOUNCED : FAILED;
   }
 }

@@ -9,6 +9,7 @@ import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +76,12 @@ public record EmailFacts(
         .filter(closed -> closed.state() == DeadLetter.State.DISCARDED)
         .map(closed -> Situation.ofFailure(closed.cause(), closed.detail()))
         .filter(Situation::isRejection);
+  }
+
+  /** Whether a receiving server rejected it for the SPF, DKIM or DMARC of the sender's domain. */
+  public boolean failedDomainAuthentication() {
+    return openDeadLetter().flatMap(open -> BounceReason.of(open.detail())).orElse(null)
+        == BounceReason.UNAUTHENTICATED;
   }
 
   public boolean isCopy() {
@@ -192,10 +199,12 @@ public record EmailFacts(
 
   /**
    * An attempt misses a correction that is made during it, or that its instance has not read yet.
-   * The address that it used is not recorded.
+   * The address that it used is not recorded. An opt-out also applies to the new address.
    */
   public boolean mayHaveFailedAtFormerAddress() {
-    return situation().isRejection() && (wasCorrectedSince() || wasCorrectedBefore(Instant.MAX));
+    return situation().isRejection()
+        && situation() != Situation.UNSUBSCRIBED
+        && (wasCorrectedSince() || wasCorrectedBefore(Instant.MAX));
   }
 
   private boolean wasCorrectedBetween(Instant start, Instant end) {

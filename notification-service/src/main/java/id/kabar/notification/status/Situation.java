@@ -20,8 +20,10 @@ public enum Situation {
   ADDRESS_UNKNOWN,
   MAILBOX_FULL,
   SUPPRESSED,
+  /** The recipient has opted out at the provider. */
+  UNSUBSCRIBED,
   BLOCKED,
-  /** The provider blames the address, without evidence of why. */
+  /** The address is at fault, without evidence that it does not exist. */
   BOUNCED,
   /** Rejected or given up by the provider, without evidence of why. */
   UNDELIVERED,
@@ -48,7 +50,8 @@ public enum Situation {
   /** Whether it bounced or was rejected, so that it certainly has not arrived. */
   public boolean isRejection() {
     return switch (this) {
-      case ADDRESS_UNKNOWN, MAILBOX_FULL, SUPPRESSED, BLOCKED, BOUNCED, UNDELIVERED -> true;
+      case ADDRESS_UNKNOWN, MAILBOX_FULL, SUPPRESSED, UNSUBSCRIBED, BLOCKED, BOUNCED, UNDELIVERED ->
+          true;
       default -> false;
     };
   }
@@ -106,7 +109,9 @@ public enum Situation {
       case ADDRESS_UNKNOWN -> ADDRESS_UNKNOWN;
       case MAILBOX_FULL -> MAILBOX_FULL;
       case SUPPRESSED -> SUPPRESSED;
-      case BLOCKED -> BLOCKED;
+      case MAILBOX_DISABLED -> BOUNCED;
+      case UNSUBSCRIBED -> UNSUBSCRIBED;
+      case BLOCKED, UNAUTHENTICATED -> BLOCKED;
     };
   }
 }

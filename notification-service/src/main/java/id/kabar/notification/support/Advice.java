@@ -31,9 +31,16 @@ record Advice(String summary, List<EmailAction> actions) {
   }
 
   private static String summary(Situation situation, EmailFacts email) {
+    if (situation == Situation.UNSUBSCRIBED) {
+      return rejection(situation, email) + ".";
+    }
     if (situation.isRejection() || situation == Situation.FAILED) {
       String obstacle = obstacle(email);
       String failure = situation == Situation.FAILED ? failure(email) : rejection(situation, email);
+      if (email.failedDomainAuthentication()) {
+        failure =
+            "The shop's domain failed authentication, so an operator must check its SPF, DKIM and DMARC records";
+      }
       if (obstacle != null) {
         return (situation == Situation.FAILED ? "It was not sent" : failure)
             + ", and it cannot be sent again because "
@@ -108,6 +115,8 @@ record Advice(String summary, List<EmailAction> actions) {
       case MAILBOX_FULL -> "The " + recipient(email) + "'s mailbox is full";
       case SUPPRESSED ->
           "The email provider does not send to this address until an operator takes it off the provider's suppression list";
+      case UNSUBSCRIBED ->
+          "The " + recipient(email) + " has unsubscribed, so the email provider did not send it";
       case BLOCKED -> "A spam or security filter blocked it";
       case BOUNCED -> "It bounced, so the address may be wrong";
       default -> "The email provider or the " + recipient(email) + "'s mail server rejected it";
@@ -191,7 +200,7 @@ record Advice(String summary, List<EmailAction> actions) {
     List<EmailAction> actions = new ArrayList<>(possible(situation, email));
     if (email.canBeHandled() && email.event() != null) {
       boolean onlyShopCanCorrect =
-          suitable(situation, email).getFirst() == EmailAction.CORRECT_ADDRESS
+          suitable(situation, email).indexOf(EmailAction.CORRECT_ADDRESS) == 0
               && !actions.contains(EmailAction.CORRECT_ADDRESS);
       actions.add(onlyShopCanCorrect ? 0 : actions.size(), EmailAction.MARK_HANDLED);
     }
@@ -199,6 +208,9 @@ record Advice(String summary, List<EmailAction> actions) {
   }
 
   private static List<EmailAction> possible(Situation situation, EmailFacts email) {
+    if (email.discardedRejection().orElse(situation) == Situation.UNSUBSCRIBED) {
+      return List.of();
+    }
     List<EmailAction> actions = new ArrayList<>(suitable(situation, email));
     Obstacle obstacle = RedeliveryPolicy.obstacleToSendingAgain(email);
     if (obstacle == Obstacle.RECIPIENT_UNKNOWN) {
@@ -225,11 +237,21 @@ record Advice(String summary, List<EmailAction> actions) {
       case ADDRESS_UNKNOWN -> List.of(EmailAction.CORRECT_ADDRESS);
       case BOUNCED, SUPPRESSED, ADDRESS_IN_DOUBT ->
           List.of(EmailAction.CORRECT_ADDRESS, EmailAction.SEND_AGAIN);
-      case BLOCKED, UNDELIVERED -> List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
+      case BLOCKED, UNDELIVERED ->
+          email.failedDomainAuthentication()
+              ? List.of(EmailAction.SEND_AGAIN)
+              : List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
       case OUTCOME_UNKNOWN -> List.of(EmailAction.CONFIRM_ARRIVED, EmailAction.SEND_AGAIN);
       case MAILBOX_FULL, FAILED, SENT, DELIVERED, ARRIVED, PRUNED, DISCARDED ->
           List.of(EmailAction.SEND_AGAIN);
-      case WAITING, TEMPLATES_MISSING, COMPLAINED, REPLACED, EXPIRED, EXPIRED_IN_DOUBT, ERASED ->
+      case WAITING,
+          TEMPLATES_MISSING,
+          UNSUBSCRIBED,
+          COMPLAINED,
+          REPLACED,
+          EXPIRED,
+          EXPIRED_IN_DOUBT,
+          ERASED ->
           List.of();
     };
   }

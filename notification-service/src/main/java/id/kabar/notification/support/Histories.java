@@ -210,6 +210,9 @@ class Histories {
     if (email.situation() == Situation.DISCARDED && email.state() == EmailState.BOUNCED) {
       return subject + "bounced, and was discarded.";
     }
+    if (email.situation() == Situation.UNSUBSCRIBED) {
+      return subject + "was not delivered because the recipient has unsubscribed.";
+    }
     if (email.situation() == Situation.MAILBOX_FULL) {
       return subject + "was not delivered because the mailbox is full.";
     }

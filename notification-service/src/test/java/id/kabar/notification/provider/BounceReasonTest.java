@@ -24,10 +24,22 @@ class BounceReasonTest {
           BLOCKED         | END_OF_DATA | 554 | 5.7.1 Message rejected as spam
                           | RECIPIENT   | 450 | 4.1.1 Recipient address rejected: User unknown
                           | RECIPIENT   | 550 | 5.1.0 <s@shop.example>: Sender address rejected: User unknown
-                          | RECIPIENT   | 550 | 5.2.1 This mailbox is disabled
+                          | RECIPIENT   | 450 | 4.2.1 This mailbox is disabled
                           | RECIPIENT   | 550 | Requested action not taken: mailbox unavailable
                           | RECIPIENT   | 550 | 5.7.1 Access denied for 10.5.1.1
-                          | RECIPIENT   | 550 | 5.1.1 Mailbox full
+                          | RECIPIENT   | 550 | 5.7.1 Requested action not taken: mailbox unavailable
+                          | RECIPIENT   | 550 | 5.5.0 Mailbox unavailable, try again later
+                          | RECIPIENT   | 550 | 5.1.1 Mailbox unavailable: daily send limit reached
+                          | RECIPIENT   | 550 | 5.2.1 The user is receiving mail at too high a rate
+                          | RECIPIENT   | 550 | Account disabled
+          MAILBOX_FULL    | RECIPIENT   | 550 | 5.1.1 Mailbox full
+          MAILBOX_DISABLED| RECIPIENT   | 550 | 5.2.1 This mailbox is disabled
+          MAILBOX_DISABLED| RECIPIENT   | 550 | 5.2.1 The account is inactive
+          ADDRESS_UNKNOWN | RECIPIENT   | 550 | Unrouteable address
+          ADDRESS_UNKNOWN | RECIPIENT   | 550 | 5.5.0 Not taken: mailbox unavailable
+          ADDRESS_UNKNOWN | RECIPIENT   | 550 | 5.4.1 Recipient address rejected: Access denied
+          ADDRESS_UNKNOWN | RECIPIENT   | 450 | 4.1.2 <a@b.example>: Recipient address rejected: Domain not found
+          UNAUTHENTICATED | END_OF_DATA | 550 | 5.7.515 Access denied
                           | SENDER      | 550 | 5.1.1 User unknown
                           | END_OF_DATA | 552 | 5.3.4 Message size exceeds fixed limit
                           | END_OF_DATA | 554 | 5.2.2 mailbox full
@@ -77,8 +89,16 @@ class BounceReasonTest {
                           | Permanent General         | ''
                           | HardBounce                | smtp;550 5.7.1 relaying denied
                           | SoftBounce                | smtp;552 message too large
-                          | 5.2.1 Mailbox Unavailable | 550 5.2.1 disabled
-                          | 5.2.2 Invalid Address     | 552 5.2.2 over quota
+                          | 5.1.1 Invalid Address     | 550 5.1.1 sender verify failed
+          MAILBOX_DISABLED| 5.2.1 Mailbox Unavailable | 550 5.2.1 disabled
+          MAILBOX_DISABLED| Permanent General         | smtp; 550 5.2.1 disabled
+          MAILBOX_FULL    | 5.2.2 Invalid Address     | 552 5.2.2 over quota
+          BLOCKED         | 5.0.0 Invalid Address     | 550 your host is on a blacklist
+          BLOCKED         | ''                        | 550 spam
+          UNAUTHENTICATED | Permanent General         | smtp; 550 5.7.515 Access denied
+          UNSUBSCRIBED    | Unsubscribed Address      | Unsubscribed Address
+          UNSUBSCRIBED    | Permanent UnsubscribedRecipient | smtp; 550 5.1.1 suppressed
+          UNSUBSCRIBED    | Permanent General         | 550 the recipient has opted out
                           | reached_daily_quota       | ''
           """)
   void reportKeepsTheReasonButNotTheReply(

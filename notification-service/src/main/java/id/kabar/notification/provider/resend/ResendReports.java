@@ -115,7 +115,7 @@ final class ResendReports implements ReportReader {
       case "email.delivery_delayed" -> ReportKind.DELAYED;
       case "email.bounced" ->
           ReportKind.ofBounce(
-              bounce.path("type").asString("Permanent").equals("Permanent"), reply(bounce));
+              bounce.path("type").asString("Permanent").equals("Permanent"), cause(bounce));
       case "email.suppressed" -> ReportKind.BOUNCED;
       case "email.failed" -> ReportKind.FAILED;
       case "email.complained" -> ReportKind.COMPLAINED;
@@ -123,13 +123,11 @@ final class ResendReports implements ReportReader {
     };
   }
 
-  private static String reply(JsonNode bounce) {
-    return bounce.at("/diagnosticCode/0").asString(bounce.path("message").asString(""));
-  }
-
   /** Resend's own message continues with advice, which mentions the sender's reputation. */
   private static String cause(JsonNode bounce) {
-    return bounce.at("/diagnosticCode/0").asString(reply(bounce).split("\\. ", 2)[0]);
+    return bounce
+        .at("/diagnosticCode/0")
+        .asString(bounce.path("message").asString("").split("\\. ", 2)[0]);
   }
 
   private static String detail(JsonNode data) {

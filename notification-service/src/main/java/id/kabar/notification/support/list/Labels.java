@@ -18,6 +18,7 @@ public final class Labels {
       case ADDRESS_UNKNOWN -> "Address does not exist";
       case MAILBOX_FULL -> "Mailbox full";
       case SUPPRESSED -> "Address blocked by the provider";
+      case UNSUBSCRIBED -> "Unsubscribed";
       case BLOCKED -> "Blocked by a filter";
       case BOUNCED -> "Bounced";
       case UNDELIVERED -> "Not delivered";

@@ -1,0 +1,50 @@
+package id.kabar.notification.provider;
+
+import id.kabar.operators.Reasons;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A server's reply, a provider's category or a stored failure, read with the table {@link Meaning}.
+ * It may quote a private message, so it does not expose its text.
+ */
+public final class Reply {
+
+  /** Part of stored failures, so it must not change. */
+  public static final String COMMON = "other recipients got the same reply";
+
+  private static final int MAX_LENGTH = 4_000;
+
+  private static final Pattern TEMPORARY = Pattern.compile("(?i:smtp;? ?)?4(\\d\\d\\b|\\.)");
+
+  private final String text;
+  private final Meaning meaning;
+
+  /** Masks addresses, so that a customer named quota@example.com matches no row. */
+  public Reply(String reply) {
+    String start = reply.substring(0, Math.min(reply.length(), MAX_LENGTH));
+    this.text = Reasons.masked(start).replaceAll("[_\\s]+", " ").strip();
+    this.meaning = Stream.of(Meaning.values()).filter(this::names).findFirst().orElseThrow();
+  }
+
+  public Meaning meaning() {
+    return meaning;
+  }
+
+  public boolean blames(Meaning.Blame blame) {
+    return meaning.blame() == blame;
+  }
+
+  /** Whether any of these rows matches, even if an earlier one does. */
+  public boolean names(Meaning... rows) {
+    return Stream.of(rows).anyMatch(row -> row.isIn(text));
+  }
+
+  boolean isTemporary() {
+    return TEMPORARY.matcher(text).lookingAt();
+  }
+
+  boolean failedAt(Stage... stages) {
+    return Stream.of(stages).map(Stage::tag).anyMatch(text::contains);
+  }
+}
