@@ -7,6 +7,8 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.Meaning;
+import id.kabar.notification.provider.Reply;
 import id.kabar.notification.provider.Stage;
 import jakarta.mail.Address;
 import jakarta.mail.AuthenticationFailedException;
@@ -239,15 +241,20 @@ final class SmtpConnection extends SMTPTransport {
   }
 
   private EmailNotSent notSent(FailureReport report) {
-    return new EmailNotSent(
-        report.withSettings(
-            switch (report.stage()) {
-              case CONNECT -> "spring.mail.host and spring.mail.port";
-              case TLS ->
-                  "spring.mail.host, spring.mail.port, spring.mail.ssl.bundle and spring.mail.properties.mail.smtp.starttls.required";
-              case LOGIN -> login.settings();
-              default -> "email.from, " + login.settings();
-            }));
+    return new EmailNotSent(report.withSettings(whatToCheck(report)));
+  }
+
+  private String whatToCheck(FailureReport report) {
+    return switch (report.stage()) {
+      case CONNECT -> "spring.mail.host and spring.mail.port";
+      case TLS ->
+          "spring.mail.host, spring.mail.port, spring.mail.ssl.bundle and spring.mail.properties.mail.smtp.starttls.required";
+      case LOGIN -> login.settingsAfter(report);
+      default ->
+          new Reply(report.describe()).meaning() == Meaning.DOMAIN_AUTHENTICATION
+              ? "the SPF, DKIM and DMARC records of the sender's domain"
+              : "email.from, " + login.settings();
+    };
   }
 
   private static String cause(Exception thrown) {

@@ -21,11 +21,28 @@ sealed interface SmtpLogin {
   /** The settings to check if the server rejects the login. */
   String settings();
 
+  /** The same, with the way out if the server never accepts an account's own password. */
+  default String settingsAfter(FailureReport rejection) {
+    return settings();
+  }
+
   record Password(@Nullable String username, @Nullable String secret) implements SmtpLogin {
 
     @Override
     public String settings() {
       return "spring.mail.username and spring.mail.password";
+    }
+
+    @Override
+    public String settingsAfter(FailureReport rejection) {
+      if ("5.7.139".equals(rejection.enhancedStatus())) {
+        return "email.smtp.oauth2.*, because Microsoft 365 needs OAuth 2.0, not another password";
+      }
+      return rejection
+              .text()
+              .matches(".*(gsmtp|google\\.com|Application-specific|Username and Password not).*")
+          ? settings() + ", which must be an app password at Google"
+          : settings();
     }
 
     /** Omits the password, because this text may be logged. */

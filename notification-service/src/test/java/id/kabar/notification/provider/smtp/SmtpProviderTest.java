@@ -122,6 +122,21 @@ class SmtpProviderTest {
 
   @ParameterizedTest
   @CsvSource({
+    "AUTH, 535 5.7.139 Basic authentication is disabled, email.smtp.oauth2.*",
+    "AUTH, 535 5.7.8 Not accepted - gsmtp, app password",
+    "., 550 5.7.515 Access denied, 'SPF, DKIM and DMARC'"
+  })
+  void namesTheWayOut(String command, String reply, String advice) {
+    server.to("EHLO", "250-hello\r\n250 AUTH PLAIN").to("AUTH", "235 ok").to(command, reply);
+
+    FailureReport report =
+        failureOf(provider("spring.mail.username=shop", "spring.mail.password=secret"), BUDI);
+
+    assertThat(report.settings()).contains(advice);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "greeting, 554 5.7.1 blocked, CONNECT",
     "EHLO, 421 4.3.2 closing, CONNECT",
     "AUTH, 454 4.7.0 try later, LOGIN",
