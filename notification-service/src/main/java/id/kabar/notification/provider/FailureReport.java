@@ -78,6 +78,11 @@ public record FailureReport(
     return new FailureReport(stage, status, enhancedStatus, other, retryAfter, hint, settings);
   }
 
+  /** Whether a mail server has permanently rejected the credentials. */
+  public boolean rejectsLogin() {
+    return stage == Stage.LOGIN && status != null && status >= 500;
+  }
+
   /** Stage, codes and text, including addresses: only for the operator who made the call. */
   public String describe() {
     String codes = status + (enhancedStatus == null ? "" : " " + enhancedStatus);

@@ -35,6 +35,7 @@ public class SendLoop implements SmartLifecycle {
   private final EmailProviders providers;
   private final SendLoopHealth health;
   private @Nullable Thread thread;
+  private boolean firstPoll = true;
   private long polledAt = System.nanoTime() - POLL_INTERVAL.toNanos();
 
   SendLoop(
@@ -67,6 +68,8 @@ public class SendLoop implements SmartLifecycle {
       while (isRunning() || !dispatcher.isIdle()) {
         runOnce();
       }
+      sending.retryAccount(); // in a rolling restart, this instance may have tried the old password
+      // last
     } catch (InterruptedException e) {
       log.warn("Stopped before all results were recorded; the remaining claims will expire");
     }
@@ -96,6 +99,10 @@ public class SendLoop implements SmartLifecycle {
     if (System.nanoTime() - polledAt >= POLL_INTERVAL.toNanos()) {
       polledAt = System.nanoTime();
       claimer.poll();
+      if (firstPoll) {
+        firstPoll = false;
+        sending.retryAccount();
+      }
     }
     return claimer.claimDue() || giveUpAfterLongOutage();
   }

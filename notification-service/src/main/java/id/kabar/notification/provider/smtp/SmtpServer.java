@@ -19,6 +19,7 @@ final class SmtpServer {
   private final String host;
   private final SmtpLogin login;
   private final SessionProperties properties;
+  private final FirstLogin firstLogin = new FirstLogin();
   private final AtomicBoolean warnedOfPlainText = new AtomicBoolean();
 
   /** The ports to try in order; only the working one once a connection has succeeded. */
@@ -57,6 +58,12 @@ final class SmtpServer {
   }
 
   SmtpConnection connect() {
+    return login.username() == null
+        ? connectToAnyPort()
+        : firstLogin.connect(this::connectToAnyPort);
+  }
+
+  private SmtpConnection connectToAnyPort() {
     List<Integer> candidates = ports;
     try {
       return connect(candidates.getFirst());

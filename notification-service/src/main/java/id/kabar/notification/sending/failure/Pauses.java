@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.failure;
 
+import id.kabar.notification.provider.FailureKind;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -11,6 +12,7 @@ public final class Pauses {
   static final Duration MAX = Duration.ofMinutes(5);
 
   private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final Duration AFTER_FIRST_LOGIN = Duration.ofMinutes(1);
   private static final double JITTER = 0.25;
 
   private final Duration probeInterval;
@@ -40,6 +42,12 @@ public final class Pauses {
   }
 
   private Duration byKind(Failure failure, @Nullable Duration failingFor) {
+    if (failure.kind() == FailureKind.ACCOUNT && failure.report().rejectsLogin()) {
+      // fail2ban bans a client after five failed logins in ten minutes.
+      return failingFor == null || failingFor.compareTo(AFTER_FIRST_LOGIN) < 0
+          ? AFTER_FIRST_LOGIN
+          : MAX;
+    }
     // A first failure may still be this email's alone: let another email find out soon.
     boolean doubtful =
         failingFor == null && !FailureClassifier.concernsConnection(failure.report());

@@ -120,7 +120,9 @@ class ProviderController {
   @Operation(operationId = "resumeSending", summary = "Resume automatic sending")
   @PostMapping("/resume")
   ProviderStatus resume(@RequestBody CommandRequest request, Principal operator) {
-    return apply(ManualControl.AUTOMATIC, request, operator);
+    apply(ManualControl.AUTOMATIC, request, operator);
+    sending.retryAccount();
+    return status();
   }
 
   @Operation(operationId = "forceSending", summary = "Send despite an outage")

@@ -29,6 +29,7 @@ public class SendingState extends ProviderState {
   private final FailureDetector detector;
   private final Pauses pauses;
   private final NotificationSettings.Hold hold;
+
   private volatile SendingStatus status = SendingStatus.ACTIVE;
 
   SendingState(
@@ -148,6 +149,13 @@ public class SendingState extends ProviderState {
   /** The probe ended without a response, so the next email takes its place. */
   public void onProbeSkipped() {
     share(table::releaseProbe);
+  }
+
+  /** The settings may have changed, so a rejected account is tried again without its pause. */
+  public void retryAccount() {
+    if (status.refusal() != null) {
+      share(table::releaseProbe);
+    }
   }
 
   /** Never fails: the result of the call must be recorded regardless. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.time.Duration;
@@ -38,6 +39,19 @@ class PausesTest {
     var config =
         CircuitBreakerConfig.custom().waitDurationInOpenState(Duration.ofSeconds(10)).build();
     var failure = new Failure(FailureReport.http(502, null, ""), FailureKind.UNKNOWN, true);
+    assertThat(
+            new Pauses(CircuitBreaker.of("email", config), new Random(1))
+                .after(failure, failingFor))
+        .isEqualTo(pause);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"535, , PT1M", "535, PT1S, PT1M", "535, PT1M, PT5M", "454, PT1M, PT10S"})
+  void triesARejectedPasswordRarely(int code, Duration failingFor, Duration pause) {
+    var config =
+        CircuitBreakerConfig.custom().waitDurationInOpenState(Duration.ofSeconds(10)).build();
+    var failure = new Failure(FailureReport.smtp(Stage.LOGIN, code, ""), FailureKind.ACCOUNT, true);
+
     assertThat(
             new Pauses(CircuitBreaker.of("email", config), new Random(1))
                 .after(failure, failingFor))
