@@ -497,6 +497,15 @@ begin
     return ledger_state = 'SENDING'; -- its attempt has no result, and only a claim from the inbox can take it over
 end $$;
 
+CREATE FUNCTION public.last_accepted_at() RETURNS timestamp with time zone
+    LANGUAGE sql STABLE
+    AS $$
+    -- Not the shop's copy: an account in a sandbox may mail only its owner. A later time precedes a clock's setback.
+    select coalesce(max(sent_at), '-infinity')
+    from processed_event
+    where state = 'SENT' and copy_of is null and sent_at <= now() + interval '1 minute'
+$$;
+
 -- The ledger: each email's claim and outcome. enqueue.sql and claim.sql consult it to drop duplicates.
 -- unknown_since is the mark "may be sent". unsent_claim equals owner until the current claim has set that mark, so
 -- take_over_email can tell whether an expired claim had reached the provider.
@@ -1330,6 +1339,19 @@ CREATE TABLE public.expected_event_count (
     events bigint NOT NULL
 );
 
+-- The latest failed call of each email, by which all instances compare replies. FailedCall describes the columns.
+-- shared_at marks an email that is retried because three recipients got its refusal.
+CREATE TABLE public.failed_call (
+    event_id uuid NOT NULL,
+    at timestamp with time zone NOT NULL,
+    recipient smallint,
+    blames_recipient boolean NOT NULL,
+    signature integer,
+    signature_since timestamp with time zone NOT NULL,
+    witness smallint,
+    shared_at timestamp with time zone
+);
+
 -- The emails whose outcomes are still to be posted to order-service.
 CREATE TABLE public.finished_email (
     id bigint NOT NULL,
@@ -1704,6 +1726,9 @@ ALTER TABLE ONLY public.expected_event_count
 ALTER TABLE ONLY public.expected_event
     ADD CONSTRAINT expected_event_pkey PRIMARY KEY (event_id);
 
+ALTER TABLE ONLY public.failed_call
+    ADD CONSTRAINT failed_call_pkey PRIMARY KEY (event_id);
+
 ALTER TABLE ONLY public.finished_email
     ADD CONSTRAINT finished_email_pkey PRIMARY KEY (id);
 
@@ -1819,6 +1844,12 @@ CREATE INDEX expected_event_lost ON public.expected_event USING btree (order_id)
 
 CREATE INDEX expected_event_pending ON public.expected_event USING btree (status, occurred_at, event_id) WHERE pending;
 
+CREATE INDEX failed_call_by_signature ON public.failed_call USING btree (signature, at) WHERE (signature IS NOT NULL);
+
+CREATE INDEX failed_call_by_time ON public.failed_call USING btree (at);
+
+CREATE INDEX failed_call_shared ON public.failed_call USING btree (shared_at) WHERE (shared_at IS NOT NULL);
+
 CREATE INDEX inbox_by_email ON public.inbox USING btree (public.requested_email_id(payload)) WHERE (public.requested_email_id(payload) IS NOT NULL);
 
 CREATE INDEX inbox_by_lane ON public.inbox USING btree (priority, large, (due_at AT TIME ZONE 'UTC'::text));
@@ -1909,6 +1940,9 @@ ALTER TABLE ONLY public.attempt
 
 ALTER TABLE ONLY public.delivery_report
     ADD CONSTRAINT delivery_report_event_id_fkey FOREIGN KEY (event_id) REFERENCES public.processed_event(event_id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY public.failed_call
+    ADD CONSTRAINT failed_call_event_id_fkey FOREIGN KEY (event_id) REFERENCES public.processed_event(event_id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY public.message_search
     ADD CONSTRAINT message_search_event_id_fkey FOREIGN KEY (event_id) REFERENCES public.processed_event(event_id) ON DELETE CASCADE;

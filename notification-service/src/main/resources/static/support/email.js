@@ -27,7 +27,7 @@ const SEND_TO_ADDRESS = { ...ACTIONS.SEND_AGAIN, run: (order, email) => sendAgai
  */
 function buttons(order, email) {
   if (!email.id) return [];
-  const addressAtFault = email.needsAttention && !['FAILED', 'MAILBOX_FULL'].includes(email.situation);
+  const addressAtFault = email.situation === 'WAITING' || (email.needsAttention && !['FAILED', 'MAILBOX_FULL'].includes(email.situation));
   const actions = email.actions.flatMap(action => action === 'CORRECT_ADDRESS' && !addressAtFault ? SEND_TO_ADDRESS : ACTIONS[action] ?? []);
   // An email that is fine invites no action, and only the provider's log can decide an unknown outcome.
   const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && actions[0];

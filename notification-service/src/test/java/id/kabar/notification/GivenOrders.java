@@ -96,6 +96,15 @@ public final class GivenOrders {
     return state;
   }
 
+  /** As {@link #corrected}, with the state of the address. */
+  public void confirmed(UUID order, String address) {
+    String state = hasAddress(order, address, Instant.now(), false);
+    String list =
+        "{\"orderIds\":[\"%s\"],\"addresses\":[%s],\"next\":\"%s\"}"
+            .formatted(order, state, Instant.now());
+    server.stubFor(get(urlPathEqualTo("/corrected-orders")).willReturn(okJson(list)));
+  }
+
   /** The list of corrected orders has only this JSON value in this field. */
   public void lists(String field, String value) {
     server.stubFor(

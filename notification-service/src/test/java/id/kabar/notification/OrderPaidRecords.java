@@ -56,6 +56,13 @@ public final class OrderPaidRecords {
     value(order.toString(), json(event, order), "id.kabar.OrderPaid.v1");
   }
 
+  /** Returns the event's id. */
+  public UUID paidBy(String address, UUID order) {
+    UUID event = UUID.randomUUID();
+    value(order.toString(), json(event, order).replace(ADDRESS, address), "id.kabar.OrderPaid.v1");
+    return event;
+  }
+
   public static String json(UUID event, UUID order) {
     return """
         {"eventId":"%s","orderId":"%s","customerEmail":"%s","totalAmount":15000000,\

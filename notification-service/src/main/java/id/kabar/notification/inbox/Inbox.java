@@ -137,12 +137,19 @@ public class Inbox {
   /**
    * Makes emails due whose due time was written before the database's clock was set back.
    *
-   * @param maxDelay the longest delay that any retry can have
+   * @param maxDelay the longest delay of a retry, except after a shared refusal
    * @param idempotent whether the provider supports idempotency keys
    * @return the number of such emails
    */
   public int resetDueTimes(Duration maxDelay, boolean idempotent) {
     return statements.update(
-        RESET_DUE_TIMES, Map.of("maxDelay", maxDelay.toString(), "idempotent", idempotent));
+        RESET_DUE_TIMES,
+        Map.of(
+            "maxDelay",
+            maxDelay.toString(),
+            "maxSharedPause",
+            FailedCalls.MAX_PAUSE.toString(),
+            "idempotent",
+            idempotent));
   }
 }

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -87,6 +89,8 @@ public class CorrectedOrders {
   private final Set<UUID> erased = ConcurrentHashMap.newKeySet();
   private final Map<UUID, Confirmed> confirmed = new HashMap<>();
   private final Set<FormerAddress> formerAddresses = ConcurrentHashMap.newKeySet();
+
+  private final BlockingQueue<UUID> changedOrders = new LinkedBlockingQueue<>();
 
   /** Fair, so that a sender waits for one page and not for the whole list. */
   private final ReentrantLock updating = new ReentrantLock(true);
@@ -158,6 +162,11 @@ public class CorrectedOrders {
   /** The caller removes those that it has applied. */
   public Set<FormerAddress> formerAddresses() {
     return formerAddresses;
+  }
+
+  /** Adds the orders whose address may have changed since the last call; after a start, all. */
+  public void drainChangedOrdersTo(Collection<UUID> orders) {
+    changedOrders.drainTo(orders);
   }
 
   /** Records corrections, so that they take effect at once and survive a restart. */
@@ -307,6 +316,9 @@ public class CorrectedOrders {
             page.failedCorrections().stream().map(AddressState::keyOf).toList()),
         false);
     changed.forEach(it -> confirmed.put(it.orderKey(), it));
+    if (!changed.isEmpty()) { // consecutive pages overlap
+      changedOrders.addAll(page.orderIds());
+    }
   }
 
   /** Returns the ids that were new. */

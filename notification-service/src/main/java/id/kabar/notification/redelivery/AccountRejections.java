@@ -1,6 +1,7 @@
 package id.kabar.notification.redelivery;
 
 import id.kabar.notification.deadletter.DeadLetterRules;
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.settings.NotificationSettings;
@@ -13,8 +14,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Returns dead letters to the inbox whose rejection has turned out to concern the account. The
- * first emails of such a series are dead-lettered before the series can be recognized.
+ * Returns dead letters to the inbox whose rejection has turned out to concern the account, or to be
+ * a shared refusal. The first emails of such a series are dead-lettered before the series can be
+ * recognized.
  */
 @Component
 class AccountRejections {
@@ -24,7 +26,7 @@ class AccountRejections {
   private static final String RECENT_REJECTIONS =
       SqlFile.read(AccountRejections.class, "recent-rejections.sql");
 
-  record Rejection(long id, String detail) {}
+  record Rejection(long id, String detail, boolean shared) {}
 
   private final JdbcClient jdbc;
   private final DeadLetterRules rules;
@@ -51,18 +53,20 @@ class AccountRejections {
   @Scheduled(fixedDelayString = "${notification.redrive.poll-interval:2s}")
   void requeue() {
     SendingStatus status = sending.status();
-    if (status.rejection() == null || !settings.enabled()) {
+    if (!settings.enabled()) {
       return;
     }
     List<Long> ids =
         jdbc
             .sql(RECENT_REJECTIONS)
             .params(rules.parameters())
+            .param("rejection", status.rejection())
+            .param("period", FailedCalls.RETRY_PERIOD.toString())
             .query(Rejection.class)
             .list()
             .reversed()
             .stream()
-            .filter(each -> status.isRefusedWith(each.detail()))
+            .filter(each -> each.shared() || status.isRefusedWith(each.detail()))
             .map(Rejection::id)
             .toList();
     if (!ids.isEmpty()) {
@@ -70,11 +74,11 @@ class AccountRejections {
           new ReplayRequest(
               "notification-service",
               null,
-              "rejected because of the provider account",
+              "other recipients got the same rejection",
               settings.rate());
       long job = jobs.create(ReplayKind.REDRIVE, request, ids.size(), 0, List.of());
       int requeued = queue.replay(ids, request, ReplayKind.REDRIVE, job, false);
-      log.info("Requeued {} dead letters whose rejection concerns the account", requeued);
+      log.info("Requeued {} dead letters whose rejection other recipients got too", requeued);
     }
   }
 }

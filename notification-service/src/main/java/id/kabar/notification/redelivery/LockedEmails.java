@@ -55,12 +55,18 @@ class LockedEmails {
 
   /** Runs the action in a transaction; {@code email} is the one whose ledger row it may change. */
   void withEvents(UUID order, @Nullable UUID email, Consumer<List<EmailFacts>> action) {
-    run(order, email, orders.activity(order), action);
+    withEvents(order, email, () -> {}, action);
+  }
+
+  /** The same after a change, which is undone if the action fails. */
+  void withEvents(
+      UUID order, @Nullable UUID email, Runnable change, Consumer<List<EmailFacts>> action) {
+    run(order, email, orders.activity(order), change, action);
   }
 
   /** The same without a request to order-service. */
   void withoutEvents(UUID order, UUID email, Consumer<List<EmailFacts>> action) {
-    run(order, email, OrderActivity.NONE, action);
+    run(order, email, OrderActivity.NONE, () -> {}, action);
   }
 
   static EmailFacts find(List<EmailFacts> emails, UUID id) {
@@ -71,7 +77,11 @@ class LockedEmails {
   }
 
   private void run(
-      UUID order, @Nullable UUID email, OrderActivity activity, Consumer<List<EmailFacts>> action) {
+      UUID order,
+      @Nullable UUID email,
+      OrderActivity activity,
+      Runnable change,
+      Consumer<List<EmailFacts>> action) {
     Map<UUID, List<AttachmentSummary>> attachments =
         activity.events().stream()
             .filter(event -> event.eventId() != null)
@@ -81,6 +91,7 @@ class LockedEmails {
           jdbc.sql(LOCK_EMAIL).param(email).query().listOfRows();
           jdbc.sql(LOCK_REQUESTS).query().singleRow();
           jdbc.sql(LOCK_DEAD_LETTERS).param(order).query().listOfRows();
+          change.run();
           action.accept(
               statuses.facts(activity, queries.of(order, activity.events()), attachments));
         });

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Intent;
@@ -26,12 +27,19 @@ public class Redeliveries {
   private final ResendLimits limits;
   private final Resends resends;
   private final ReplayQueue replays;
+  private final FailedCalls failedCalls;
 
-  Redeliveries(LockedEmails locked, ResendLimits limits, Resends resends, ReplayQueue replays) {
+  Redeliveries(
+      LockedEmails locked,
+      ResendLimits limits,
+      Resends resends,
+      ReplayQueue replays,
+      FailedCalls failedCalls) {
     this.locked = locked;
     this.limits = limits;
     this.resends = resends;
     this.replays = replays;
+    this.failedCalls = failedCalls;
   }
 
   /**
@@ -51,6 +59,11 @@ public class Redeliveries {
     locked.withEvents(
         request.order(),
         email,
+        () -> {
+          if (request.to() != null) { // the new address replaces the one that is being retried
+            failedCalls.stopRetries(email);
+          }
+        },
         emails -> carryOut(LockedEmails.find(emails, email), intent, request));
   }
 

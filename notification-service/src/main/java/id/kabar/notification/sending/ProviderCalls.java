@@ -3,6 +3,7 @@ package id.kabar.notification.sending;
 import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
@@ -47,6 +48,7 @@ class ProviderCalls {
   private final MayBeSentWriter mayBeSent;
   private final RateLimit rateLimit;
   private final Outcomes outcomes;
+  private final FailedCalls failedCalls;
   private final Retry retry;
   private final Duration claimLifetime;
   private volatile boolean enabled;
@@ -56,12 +58,14 @@ class ProviderCalls {
       MayBeSentWriter mayBeSent,
       RateLimit rateLimit,
       Outcomes outcomes,
+      FailedCalls failedCalls,
       RetryRegistry retries,
       EmailProviders providers) {
     this.routes = routes;
     this.mayBeSent = mayBeSent;
     this.rateLimit = rateLimit;
     this.outcomes = outcomes;
+    this.failedCalls = failedCalls;
     this.retry = retries.retry("email");
     this.claimLifetime = providers.claimLifetime();
   }
@@ -166,8 +170,9 @@ class ProviderCalls {
         if (ready.nextSender() != null && FailureClassifier.rejectsSenderHeaders(e.report())) {
           throw new SenderRejected(Failure.ofOwnSender(report));
         }
-        Failure failure =
-            route.state().onFailure(call.failedWith(e.report(), ready.brandSender()), report);
+        Duration sharedFor = call.evidenceOf(e.report()).flatMap(failedCalls::record).orElse(null);
+        Call failed = call.failedWith(e.report(), ready.brandSender(), sharedFor);
+        Failure failure = route.state().onFailure(failed, report);
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
       } finally {

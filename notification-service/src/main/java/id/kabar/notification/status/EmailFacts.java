@@ -84,6 +84,11 @@ public record EmailFacts(
         == BounceReason.UNAUTHENTICATED;
   }
 
+  /** Whether Kabar retries it after a shared refusal, so that its address may be wrong. */
+  public boolean waitsAfterSharedRefusal() {
+    return stored != null && stored.refusalShared() && !stored.sending() && !mayHaveArrived();
+  }
+
   public boolean isCopy() {
     return stored != null && stored.copyOf() != null;
   }

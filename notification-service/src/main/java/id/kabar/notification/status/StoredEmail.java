@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcomeUnknown whether the provider may have accepted an attempt
  * @param replayedInDoubt whether a person has sent it again after an unknown outcome
  * @param confirmedBy who confirmed that it arrived
+ * @param refusalShared whether it is in the inbox after a refusal that other recipients got too
  */
 public record StoredEmail(
     UUID eventId,
@@ -53,7 +54,8 @@ public record StoredEmail(
     boolean outcomeUnknown,
     boolean replayedInDoubt,
     @Nullable String confirmedBy,
-    boolean senderReplaced) {
+    boolean senderReplaced,
+    boolean refusalShared) {
 
   public StoredEmail {
     reason = Reasons.maskedOrNull(reason);

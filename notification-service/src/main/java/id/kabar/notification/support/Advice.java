@@ -15,6 +15,7 @@ import id.kabar.notification.store.FailureReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,6 +143,10 @@ record Advice(String summary, List<EmailAction> actions) {
     if (delay != Delay.PROVIDER_RESPONSE && email.mayHaveArrived()) {
       return "It may have arrived; Kabar will retry automatically, so do not send it again.";
     }
+    if (email.waitsAfterSharedRefusal()
+        && Set.of(Delay.NEXT_ATTEMPT, Delay.QUEUE, Delay.ACCOUNT).contains(delay)) {
+      return "The mail server refused several recipients in the same words, so it may limit the shop's emails, or this address may be wrong; Kabar keeps trying for a day.";
+    }
     boolean full =
         email.records().attempts().reversed().stream()
             .filter(each -> each.eventId().equals(email.id()))
@@ -215,6 +220,9 @@ record Advice(String summary, List<EmailAction> actions) {
     Obstacle obstacle = RedeliveryPolicy.obstacleToSendingAgain(email);
     if (obstacle == Obstacle.RECIPIENT_UNKNOWN) {
       return List.of(EmailAction.CORRECT_ADDRESS); // the address must be entered again
+    }
+    if (obstacle == Obstacle.PENDING && email.waitsAfterSharedRefusal()) {
+      return email.isCopy() || email.isPrivate() ? List.of() : List.of(EmailAction.CORRECT_ADDRESS);
     }
     if (obstacle != null || email.id() == null) {
       actions.retainAll(List.of(EmailAction.CONFIRM_ARRIVED));

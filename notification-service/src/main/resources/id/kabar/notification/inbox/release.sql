@@ -40,7 +40,11 @@ with result as materialized (
 ), retried as (
     update inbox i
     set (due_at, failures) = (select case when sender_form is null then now() + delay else least(i.since, now()) end, failures
-                              from released r where r.event_id = i.event_id)
+                              from released r where r.event_id = i.event_id),
+        -- The retries after a shared refusal yield to other emails, as a newsletter does.
+        priority = case when priority = 'ORDINARY' and (select shared_at is not null from failed_call where event_id = i.event_id)
+                        then 'BULK' else priority
+                   end
     where event_id = any(array(select event_id from released where delay is not null))
 )
 select cause

@@ -1,8 +1,18 @@
--- A dead letter is returned only once: the rejection may be its own after all.
-select id, detail
+-- The dead letters that may belong to a series of equal replies. Unless it is marked as shared, a dead letter is returned
+-- only once and only during a suspension: the rejection may be its own after all.
+with suspending as materialized ( -- the details of private messages differ, but not their signatures
+    select signature
+    from (select * from failed_call order by at desc limit 100) f
+    where (select last_failure from processed_event where event_id = f.event_id) = cast(:rejection as text)
+)
+select id, detail, (f.shared_at is not null or f.signature in (select signature from suspending)) is true as shared
 from dead_letter_status(
-    :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
-where state = 'OPEN' and cause = 'REJECTED' and redrives = 0 and event_id is not null and refusal is null
-  and last_failed_at > now() - interval '1 day'
+    :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json)) d
+left join failed_call f on f.event_id = d.event_id and f.signature is not null
+where state = 'OPEN' and cause = 'REJECTED' and d.event_id is not null and refusal is null
+  and last_failed_at > now() - cast(:period as interval)
+  and (cast(:rejection as text) is not null -- usually neither holds, and no dead letter is read
+       or (select max(shared_at) from failed_call) > now() - cast(:period as interval))
+  and case when f.shared_at is null then redrives = 0 and cast(:rejection as text) is not null else redrives < :maxRedrives end
 order by last_failed_at desc
 limit 100

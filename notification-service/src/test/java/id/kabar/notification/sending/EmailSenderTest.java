@@ -480,7 +480,13 @@ class EmailSenderTest {
         new Outcomes(GivenPolicies.retries(), given.sending(), new SimpleMeterRegistry());
     providerCalls =
         new ProviderCalls(
-            routes, mayBeSent, mock(), outcomes, RetryRegistry.of(retry.build()), providers);
+            routes,
+            mayBeSent,
+            mock(),
+            outcomes,
+            mock(),
+            RetryRegistry.of(retry.build()),
+            providers);
     providerCalls.setEnabled(true);
     var preparer = new EmailPreparer(composer, drafts, downloads, providerCalls, outcomes);
     return new EmailSender(

@@ -67,6 +67,7 @@ class AdviceTest {
           DEAD_LETTER | REJECTED             | 5.1.1             | forced       | ADDRESS_UNKNOWN | does not exist      | [CORRECT_ADDRESS]
           BOUNCED     |                      |                   | none         | DISCARDED       | an operator decided | [SEND_AGAIN]
           DISCARDED   |                      |                   | unknown      | DISCARDED       | may have arrived    | []
+          WAITING     |                      |                   | shared       | WAITING         | several recipients  | [CORRECT_ADDRESS]
           WAITING     |                      |                   | unknown      | WAITING         | may have arrived    | []
           DELIVERED   |                      |                   | none         | DELIVERED       | delivered           | [SEND_AGAIN]
           DELIVERED   |                      |                   | complaint    | COMPLAINED      | as spam             | []
@@ -133,7 +134,8 @@ class AdviceTest {
             circumstance.equals("unknown"),
             circumstance.equals("forced"),
             null,
-            false);
+            false,
+            circumstance.equals("shared"));
     List<DeadLetter> deadLetters =
         cause == null
             ? List.of()

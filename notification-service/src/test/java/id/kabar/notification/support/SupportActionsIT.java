@@ -167,6 +167,23 @@ class SupportActionsIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void optOutOffersOnlyHandledAndNoCorrectionResendsIt() {
+    bounce(sentReceipt(), "550 The recipient has unsubscribed");
+    ORDERS.showsCorrection(order, RIGHT);
+
+    correct().expect(200);
+
+    assertThat(resendsOfOrder()).isZero();
+    assertAdvice(
+        receipt,
+        "UNSUBSCRIBED",
+        "The customer has unsubscribed, so the email provider did not send it.",
+        "MARK_HANDLED");
+    handled(receipt).expect(200);
+    assertThat(advice(receipt).required("actions")).isEmpty();
+  }
+
+  @Test
   void limitStopsAllEmailsOfACorrectionOrNone() {
     bounce(sentReceipt(), NO_SUCH_USER);
     UUID second = bounce(sent(request(ADDRESS)), NO_SUCH_USER);

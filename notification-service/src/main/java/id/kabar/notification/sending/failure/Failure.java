@@ -6,19 +6,30 @@ import id.kabar.notification.provider.Stage;
 import id.kabar.notification.store.Cause;
 import java.time.Duration;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A failure, judged together with the provider's other recent calls.
  *
  * @param affectsAll whether other emails would fail too, so that sending should be suspended
  * @param alone whether a quota or rate limit has turned out to apply to this email only
+ * @param sharedFor how long the email has been marked; null unless this is a shared refusal
  */
-public record Failure(FailureReport report, FailureKind kind, boolean affectsAll, boolean alone) {
+public record Failure(
+    FailureReport report,
+    FailureKind kind,
+    boolean affectsAll,
+    boolean alone,
+    @Nullable Duration sharedFor) {
 
   static final String SETTINGS_PREFIX = "; check ";
 
   Failure(FailureReport report, FailureKind kind, boolean affectsAll) {
     this(report, kind, affectsAll, false);
+  }
+
+  public Failure(FailureReport report, FailureKind kind, boolean affectsAll, boolean alone) {
+    this(report, kind, affectsAll, alone, null);
   }
 
   /** The rejection of a sender or reply address that only this message has. */

@@ -11,6 +11,7 @@ import static id.kabar.notification.provider.FailureKind.REJECTED;
 import static id.kabar.notification.provider.FailureKind.UNAVAILABLE;
 import static id.kabar.notification.provider.FailureKind.UNKNOWN;
 
+import id.kabar.notification.inbox.FailedCall.Sharing;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Meaning;
@@ -74,6 +75,25 @@ public final class FailureClassifier {
       case REJECTED -> true;
       case DEFERRED -> !concernsOneEmail(reply) && !reply.names(Meaning.GREYLISTING);
       default -> false;
+    };
+  }
+
+  /** When the same reply to several recipients is a shared refusal. Only a mail server's can be. */
+  static Sharing sharingOf(FailureReport report) {
+    Meaning meaning = read(report).meaning();
+    boolean mayBeLimit =
+        switch (classify(report)) {
+          case REJECTED -> meaning != Meaning.DOMAIN_AUTHENTICATION;
+          case DEFERRED -> meaning != Meaning.MAILBOX_FULL && meaning != Meaning.MAILBOX_BUSY;
+          case ACCOUNT -> meaning == Meaning.SENDER_REJECTED;
+          default -> false;
+        };
+    if (!mayBeLimit || report.stage() == Stage.HTTP_REQUEST || concernsConnection(report)) {
+      return Sharing.NEVER;
+    }
+    return switch (meaning.blame()) {
+      case RECIPIENT, MESSAGE -> Sharing.IN_A_ROW;
+      case SENDER, NOBODY -> Sharing.ALWAYS;
     };
   }
 

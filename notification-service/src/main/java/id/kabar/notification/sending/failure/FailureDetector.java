@@ -1,5 +1,7 @@
 package id.kabar.notification.sending.failure;
 
+import static id.kabar.notification.inbox.FailedCalls.SEVERAL;
+
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
@@ -8,6 +10,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -20,12 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Tells a failing provider from a failing email by comparing one instance's recent calls. An email
  * that fails repeatedly reaches the circuit breaker once, so it cannot open the breaker alone. A
  * copy for the shop is no evidence at all: all copies go to the same few addresses. Nor is the
- * rejection of a brand's sender.
+ * rejection of a brand's sender, or a retry after a shared refusal.
  */
 public final class FailureDetector {
-
-  /** This many recipients failing with no success in between indicate a common cause. */
-  static final int SEVERAL = 3;
 
   private static final int MAX_TRACKED = 10_000;
 
@@ -93,6 +93,12 @@ public final class FailureDetector {
    * @param refusal the account or quota failure for which sending is suspended, if any
    */
   public synchronized Failure onFailure(Call call, FailureReport report, @Nullable String refusal) {
+    Failure failure = assess(call, report, refusal);
+    return new Failure(
+        failure.report(), failure.kind(), failure.affectsAll(), failure.alone(), call.sharedFor());
+  }
+
+  private Failure assess(Call call, FailureReport report, @Nullable String refusal) {
     if (call.brandRejected()) {
       return new Failure(
           report.withSettings(
@@ -105,14 +111,22 @@ public final class FailureDetector {
     History before = track(call.eventId(), kind, now);
     History repeated = before != null && before.kind() == kind ? before : null;
     boolean othersSucceeded = repeated != null && workedAt - repeated.since() > 0;
-    boolean isolated = othersSucceeded || call.shopCopy();
+    boolean isolated = othersSucceeded || call.shopCopy() || call.repeatsSharedRefusal();
     boolean connection = FailureClassifier.concernsConnection(report);
     return switch (kind) {
       case RECIPIENT, BUSY, KEY_IN_FLIGHT, KEY_CONFLICT -> new Failure(report, kind, false);
-      case REJECTED, DEFERRED ->
-          !isolated && FailureClassifier.isUnexplained(report) && isCommon(call, report, refusal)
-              ? new Failure(report, FailureClassifier.classifyCommon(report), true)
-              : new Failure(report, kind, false);
+      case REJECTED, DEFERRED -> {
+        FailureReport reply = Objects.requireNonNullElse(call.unmasked(), report);
+        // The shared state carries the conclusion across restarts and to other instances.
+        boolean suspendedForIt = isSame(refusal, report);
+        boolean common =
+            call.repeatsSharedRefusal()
+                ? call.probe() && (suspendedForIt || isSeries(reply)) // only continues a suspension
+                : !isolated
+                    && FailureClassifier.isUnexplained(reply)
+                    && (extendsSeries(call, reply) || suspendedForIt);
+        yield new Failure(report, common ? FailureClassifier.classifyCommon(reply) : kind, common);
+      }
       case ACCOUNT -> new Failure(report, kind, connection || !isolated || isSame(refusal, report));
       case QUOTA -> {
         boolean all = isThrottledWithOthers(call) || connection || !isolated;
@@ -158,14 +172,17 @@ public final class FailureDetector {
     return before;
   }
 
-  private boolean isCommon(Call call, FailureReport report, @Nullable String refusal) {
+  private boolean extendsSeries(Call call, FailureReport report) {
     String signature = signature(report.masked());
     if (!signature.equals(rejection)) {
       rejection = signature;
       rejectedRecipients.clear();
     }
-    // The shared state carries the conclusion across restarts and to other instances.
-    return addAndCheck(rejectedRecipients, call.recipient()) || isSame(refusal, report);
+    return addAndCheck(rejectedRecipients, call.recipient());
+  }
+
+  private boolean isSeries(FailureReport report) {
+    return rejectedRecipients.size() == SEVERAL && signature(report.masked()).equals(rejection);
   }
 
   private static boolean isSame(@Nullable String refusal, FailureReport report) {

@@ -4,9 +4,12 @@ import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.provider.FailureKind;
+import id.kabar.notification.provider.Meaning;
+import id.kabar.notification.provider.Reply;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
@@ -57,6 +60,9 @@ public class RetryPolicy {
       Failure failure,
       boolean active,
       boolean forced) {
+    if (failure.sharedFor() != null && !failure.affectsAll()) {
+      return afterSharedRefusal(email, provider, failure, failure.sharedFor());
+    }
     var attempt =
         new FailedAttempt(
             failure.cause(),
@@ -88,6 +94,27 @@ public class RetryPolicy {
           case UNKNOWN, KEY_IN_FLIGHT -> afterUnknown(email, provider, attempt, active);
         };
     return failure.affectsAll() ? result : notBefore(failure.retryAfter(), result);
+  }
+
+  /** The pauses differ between emails, because a burst would hit a rolling limit again. */
+  private static Result afterSharedRefusal(
+      ClaimedEmail email, SelectedProvider provider, Failure failure, Duration sharedFor) {
+    String detail = failure.report().masked();
+    if (new Reply(detail).blames(Meaning.Blame.RECIPIENT)) {
+      detail += "; " + Reply.COMMON;
+    }
+    var attempt =
+        new FailedAttempt(
+            Cause.REJECTED, detail, provider.name(), failure.report().status(), false);
+    if (sharedFor.compareTo(FailedCalls.RETRY_PERIOD) >= 0) {
+      return new Failed(email, attempt);
+    }
+    int percent = 100 - Math.floorMod(email.eventId().hashCode(), 25);
+    Duration pause =
+        Durations.min(sharedFor.dividedBy(2), FailedCalls.MAX_PAUSE)
+            .multipliedBy(percent)
+            .dividedBy(100);
+    return new Retry(email, attempt, email.failures(), Durations.max(pause, FIRST_DEFERRAL));
   }
 
   /**
@@ -154,7 +181,7 @@ public class RetryPolicy {
         : new Retry(email, attempt, email.failures() + 1, delay);
   }
 
-  /** An upper bound of every delay that this policy returns. */
+  /** An upper bound of every delay that this policy returns, except after a shared refusal. */
   public Duration maxDelay() {
     return Durations.max(doubled(FIRST_DEFERRAL, maxRetries), Pauses.MAX)
         .plus(backoff)

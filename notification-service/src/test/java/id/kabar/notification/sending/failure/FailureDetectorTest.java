@@ -7,6 +7,8 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -98,7 +100,7 @@ class FailureDetectorTest {
             : FailureReport.smtp(stage, status, text);
 
     for (int email = 0; email < 5; email++) {
-      Call call = call(email, "customer" + email).failedWith(report, true);
+      Call call = call(email, "customer" + email).failedWith(report, true, null);
       assertThat(detector.onFailure(call, report, null).affectsAll()).isEqualTo(suspends);
     }
   }
@@ -240,6 +242,49 @@ class FailureDetectorTest {
       fail(2, limit);
       fail(3, limit);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Enough for now", "Sender address rejected: enough for now"})
+  void retriesAfterASharedRefusalNeverSuspendSending(String text) {
+    FailureReport limit = FailureReport.smtp(Stage.RECIPIENT, 550, text);
+
+    assertThat(IntStream.range(0, 9).mapToObj(email -> retry(email, false, limit, null)))
+        .noneMatch(Failure::affectsAll)
+        .allMatch(failure -> Duration.ofMinutes(1).equals(failure.sharedFor()));
+  }
+
+  @Test
+  void retryContinuesASuspensionOnlyAsAProbeWithTheSameReply() {
+    String refusal = rejection(0).masked();
+
+    assertThat(retry(1, true, rejection(1), refusal).affectsAll()).isTrue();
+    assertThat(retry(1, false, rejection(1), refusal).affectsAll()).isFalse();
+    reject(2);
+    assertThat(retry(1, true, rejection(1), "a wrong password").affectsAll()).isFalse();
+  }
+
+  @Test
+  void comparesPrivateMessagesBeforeTheirWordsAreMasked() {
+    FailureReport limit = FailureReport.smtp(Stage.END_OF_DATA, 550, "Your quota");
+    Failure last = null;
+
+    for (String masked : List.of("*** quota", "Your ***", "*** ***")) {
+      Call call = call(masked.hashCode(), masked).failedWith(limit, false, Duration.ZERO);
+      last = detector.onFailure(call, limit.withText(masked), null);
+      assertThat(call.toString()).contains(call.eventId().toString()).doesNotContain("quota");
+    }
+
+    assertThat(last.kind()).isEqualTo(FailureKind.QUOTA);
+    assertThat(last.detail()).doesNotContain("Your", "quota");
+    assertThat(retry(1, true, limit, last.detail()).affectsAll()).isTrue();
+    assertThat(retry(2, true, rejection(2), last.detail()).affectsAll()).isFalse();
+  }
+
+  private Failure retry(int email, boolean probe, FailureReport report, String refusal) {
+    Call call = Call.start(new UUID(0, email), email + "@example.com", probe, false);
+    return detector.onFailure(
+        call.failedWith(report, false, Duration.ofMinutes(1)), report, refusal);
   }
 
   private FailureKind reject(int email) {

@@ -14,6 +14,7 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.GivenEmails;
+import id.kabar.notification.status.Situation;
 import id.kabar.notification.store.Cause;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import java.time.Duration;
@@ -100,10 +101,40 @@ class RetryPolicyTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"PT-5H, 1, 1", "PT0S, 1, 1", "PT40M, 15, 20", "PT2H, 45, 60", "PT25H59M, 45, 60"})
+  void pausesAfterASharedRefusalGrowAndSpendNoAttempt(Duration sharedFor, int min, int max) {
+    Retry retry = (Retry) afterShared(sharedFor, false);
+
+    assertThat(retry.delay()).isBetween(Duration.ofMinutes(min), Duration.ofMinutes(max));
+    assertThat(retry.failures()).isEqualTo(4);
+  }
+
+  @Test
+  void sharedRefusalEndsAfter26HoursAndBlamesNobody() {
+    var last = ((Failed) afterShared(Duration.ofHours(26), false)).attempt();
+
+    assertThat(Situation.ofFailure(last.cause(), last.detail())).isEqualTo(Situation.UNDELIVERED);
+    assertThat(afterShared(Duration.ofHours(26), true))
+        .as("during a suspension")
+        .isInstanceOf(Retry.class);
+  }
+
+  private Result afterShared(Duration sharedFor, boolean suspended) {
+    var report = FailureReport.smtp(Stage.RECIPIENT, 450, "4.1.2 Domain not found");
+    FailureKind kind = suspended ? FailureKind.ACCOUNT : FailureKind.DEFERRED;
+    return policy.afterFailure(
+        claimed(4, null),
+        SMTP,
+        new Failure(report, kind, suspended, false, sharedFor),
+        !suspended,
+        false);
+  }
+
   private static Failure judged(String email, FailureReport report) {
     Call call = Call.start(UUID.randomUUID(), "a@example.com", false, email.equals("copy"));
     return new FailureDetector(CircuitBreaker.ofDefaults("email"))
-        .onFailure(call.failedWith(report, email.equals("brand")), report, null);
+        .onFailure(call.failedWith(report, email.equals("brand"), null), report, null);
   }
 
   @Test
