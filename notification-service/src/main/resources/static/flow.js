@@ -4,7 +4,7 @@ import { capitalized, shortTime } from './format.js';
 import { request } from './session.js';
 
 /** @typedef {{problem: string, detail: string, fix: string}} Cause */
-/** @typedef {{state: string, since: string | null, searchIncomplete: boolean, causes: Cause[]}} Flow */
+/** @typedef {{state: string, since: string | null, searchIncomplete: boolean, latestEmailsFailed?: boolean, causes: Cause[]}} Flow */
 
 const INTERVAL_MILLIS = 5000;
 
@@ -22,6 +22,9 @@ const WORDS = {
   },
 };
 
+/** Replaces the words of a state that has no banner. @type {typeof WORDS[string]} */
+const LATEST_FAILED = { tone: 'plain', headline: 'The provider did not accept the latest emails, to three or more recipients' };
+
 /** @type {Flow} */
 const NO_RESPONSE = { state: 'UNKNOWN', since: null, searchIncomplete: true, causes: [] };
 
@@ -34,8 +37,9 @@ const causeItem = ({ problem, detail, fix }) => element('li', '', element('p', '
     element('p', '', ...fix.split('`').map((part, index) => index % 2 ? element('code', '', part) : part)));
 
 /** @param {Flow} flow */
-function show({ state, since, searchIncomplete, causes }) {
-  const { tone, headline, effect } = WORDS[state] ?? WORDS.UNKNOWN;
+function show({ state, since, searchIncomplete, latestEmailsFailed, causes }) {
+  const words = WORDS[state] ?? WORDS.UNKNOWN;
+  const { tone, headline, effect } = latestEmailsFailed && !words.effect ? LATEST_FAILED : words;
   document.body.classList.toggle('search-incomplete', searchIncomplete);
   for (const line of document.querySelectorAll('.flow')) {
     line.setAttribute('data-tone', tone);

@@ -16,9 +16,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since when the delay or the doubt began; null if there is none
  * @param searchIncomplete whether the shop may have written emails that no search finds yet
+ * @param latestEmailsFailed whether the provider has accepted no customer's email since it refused,
+ *     deferred or did not respond to three recipients' emails. Mistyped addresses look the same, so
+ *     this alone is no delay.
  * @param causes empty for the role support
  */
-record Flow(State state, @Nullable Instant since, boolean searchIncomplete, List<Cause> causes) {
+record Flow(
+    State state,
+    @Nullable Instant since,
+    boolean searchIncomplete,
+    boolean latestEmailsFailed,
+    List<Cause> causes) {
 
   /** How long an event or email may wait. As in the Prometheus rule OutboxNotPublishing. */
   static final Duration LATE_AFTER = Duration.ofSeconds(60);
@@ -47,7 +55,7 @@ record Flow(State state, @Nullable Instant since, boolean searchIncomplete, List
   }
 
   /** Unlike an incident, the answer follows each observation at once. */
-  static Flow of(List<Observation> observed, boolean complete, Instant now) {
+  static Flow of(List<Observation> observed, boolean complete, boolean failed, Instant now) {
     List<Observation> delays = observed.stream().filter(each -> each.delay() != null).toList();
     if (!delays.isEmpty()) {
       return new Flow(
@@ -57,13 +65,16 @@ record Flow(State state, @Nullable Instant since, boolean searchIncomplete, List
                   .map(each -> requireNonNullElse(requireNonNull(each.delay()).since(), now))
                   .toList()),
           delays.stream().map(Observation::alert).anyMatch(BEFORE_SEARCH::contains),
+          failed,
           delays.stream().map(Cause::of).toList());
     }
     return observed.stream()
         .filter(each -> each.alert() == Alert.RECONCILIATION_FAILING && each.holds())
-        .map(each -> new Flow(State.UNKNOWN, now, false, List.of(Cause.of(each))))
+        .map(each -> new Flow(State.UNKNOWN, now, false, failed, List.of(Cause.of(each))))
         .findFirst()
-        .orElse(new Flow(complete ? State.FLOWING : State.PARTLY_CHECKED, null, false, List.of()));
+        .orElse(
+            new Flow(
+                complete ? State.FLOWING : State.PARTLY_CHECKED, null, false, failed, List.of()));
   }
 
   static Flow unknown(Instant since, String detail) {
@@ -73,7 +84,7 @@ record Flow(State state, @Nullable Instant since, boolean searchIncomplete, List
             "The check did not complete",
             detail,
             "Run `kabar doctor`, and read notification-service's log.");
-    return new Flow(State.UNKNOWN, since, true, List.of(cause));
+    return new Flow(State.UNKNOWN, since, true, false, List.of(cause));
   }
 
   /** An outage keeps its beginning, even if its cause changes or records no time. */
@@ -82,11 +93,11 @@ record Flow(State state, @Nullable Instant since, boolean searchIncomplete, List
             && since != null
             && previous.since != null
             && previous.since.isBefore(since)
-        ? new Flow(state, previous.since, searchIncomplete, causes)
+        ? new Flow(state, previous.since, searchIncomplete, latestEmailsFailed, causes)
         : this;
   }
 
   Flow withoutCauses() {
-    return new Flow(state, since, searchIncomplete, List.of());
+    return new Flow(state, since, searchIncomplete, latestEmailsFailed, List.of());
   }
 }

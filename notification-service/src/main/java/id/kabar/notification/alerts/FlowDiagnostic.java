@@ -26,15 +26,22 @@ record FlowDiagnostic(FlowMonitor monitor) implements Diagnostic {
   @Override
   public List<Finding> run() {
     Flow flow = monitor.observe();
+    String failed =
+        "The provider did not accept the latest emails, to three or more recipients. `kabar emails` lists them.";
     return switch (flow.state()) {
       case FLOWING ->
-          List.of(Finding.ok("Kabar has found no delay between the shop and the provider."));
+          List.of(
+              Finding.ok(
+                  flow.latestEmailsFailed()
+                      ? failed
+                      : "Kabar has found no delay between the shop and the provider."));
       case DELAYED -> findings("Emails are delayed", flow);
       case UNKNOWN -> findings("Kabar cannot tell whether emails are being sent", flow);
       case PARTLY_CHECKED ->
           List.of(
               Finding.warning(
-                  "Without reconciliation, Kabar cannot detect a delay in the outbox or in Kafka.",
+                  "Without reconciliation, Kabar cannot detect a delay in the outbox or in Kafka."
+                      + (flow.latestEmailsFailed() ? " " + failed : ""),
                   "Set notification.orders.url and notification.reconciliation.enabled=true."));
     };
   }

@@ -73,7 +73,8 @@ class FlowMonitor {
     try {
       List<Observation> observed = new ArrayList<>(arrival.observe());
       observed.addAll(sending.observe());
-      return Flow.of(observed, arrival.areComplete(), clock.instant()).after(latest.flow());
+      return Flow.of(observed, arrival.areComplete(), sending.latestEmailsFailed(), clock.instant())
+          .after(latest.flow());
     } catch (DataAccessException e) {
       return Flow.unknown(clock.instant(), DatabaseErrors.describe(e)).after(latest.flow());
     }

@@ -1,5 +1,6 @@
 package id.kabar.notification.alerts;
 
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.restore.LedgerState;
@@ -8,13 +9,26 @@ import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.sending.state.SuspensionReason;
 import id.kabar.notification.store.Overdue;
+import java.time.Duration;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
 /** Observes what delays the emails that this service has received. It never calls the provider. */
 @Component
 record SendingConditions(
-    SendingState sending, Routes routes, Inbox inbox, LedgerCheckpoints ledger) {
+    SendingState sending,
+    Routes routes,
+    Inbox inbox,
+    FailedCalls failedCalls,
+    LedgerCheckpoints ledger) {
+
+  /** Longer than greylisting lasts. */
+  private static final Duration REFUSED_LATE_AFTER = Duration.ofMinutes(10);
+
+  /** Whether several recipients' calls in a row have failed, whatever the replies said. */
+  boolean latestEmailsFailed() {
+    return failedCalls.inARow(REFUSED_LATE_AFTER).isPresent();
+  }
 
   List<Observation> observe() {
     String waiting = "Waiting emails: " + inbox.backlog().emails() + ".";
@@ -26,11 +40,20 @@ record SendingConditions(
     if (suspended.delay() != null || unverified.holds()) {
       return List.of(suspended, unverified); // late emails would be a second incident for one cause
     }
-    Overdue late = inbox.overdueFor(Flow.LATE_AFTER, suspended.holds());
-    return List.of(
-        suspended,
-        unverified,
-        Observation.counted(Alert.EMAILS_LATE, "Late emails", late.count()).delaying(late.since()));
+    return List.of(suspended, unverified, lateEmails(suspended.holds()));
+  }
+
+  private Observation lateEmails(boolean suspended) {
+    Overdue late = inbox.overdueFor(Flow.LATE_AFTER, suspended);
+    return failedCalls
+        .inARow(REFUSED_LATE_AFTER)
+        .filter(refused -> late.count() == 0 && refused.count() >= FailedCalls.SEVERAL)
+        .map(refused -> delay("Emails that the provider keeps refusing or deferring", refused))
+        .orElse(delay("Late emails", late));
+  }
+
+  private static Observation delay(String label, Overdue emails) {
+    return Observation.counted(Alert.EMAILS_LATE, label, emails.count()).delaying(emails.since());
   }
 
   /** With a fallback provider or a mere rate limit, only late emails are a delay. */

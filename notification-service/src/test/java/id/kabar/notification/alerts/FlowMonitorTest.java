@@ -9,6 +9,7 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.inbox.Backlog;
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
@@ -54,6 +55,7 @@ class FlowMonitorTest {
   private final SendingState sending = mock();
   private final Routes routes = mock();
   private final Inbox inbox = mock();
+  private final FailedCalls failedCalls = mock();
   private final LedgerCheckpoints ledger = mock();
   private final OverdueEvents events = mock();
   private final OrderServiceClient client = mock();
@@ -61,7 +63,8 @@ class FlowMonitorTest {
   private final OrderDirectory directory = mock();
   private final Clock clock = mock();
   private final MeterRegistry meters = new SimpleMeterRegistry();
-  private final SendingConditions ofSending = new SendingConditions(sending, routes, inbox, ledger);
+  private final SendingConditions ofSending =
+      new SendingConditions(sending, routes, inbox, failedCalls, ledger);
   private final ArrivalConditions ofArrival =
       new ArrivalConditions(events, client, orders, directory, clock);
   private FlowMonitor monitor;
@@ -87,6 +90,8 @@ class FlowMonitorTest {
           outage fallback,    FLOWING,        ,                            , false, OK
           rate-limit,         FLOWING,        ,                            , false, OK
           rate-limit overdue, DELAYED,        EMAILS_LATE,               90, false, ERROR
+          two-refused,        FLOWING,        ,                            , false, OK
+          three-refused,      DELAYED,        EMAILS_LATE,               90, false, ERROR
           quota,              DELAYED,        SENDING_SUSPENDED,         90, false, WARNING
           outage overdue,     DELAYED,        SENDING_SUSPENDED,         90, false, WARNING
           pause,              DELAYED,        SENDING_SUSPENDED,         90, false, WARNING
@@ -120,12 +125,20 @@ class FlowMonitorTest {
                 state,
                 seconds == null ? null : START.minusSeconds(seconds),
                 incomplete,
+                faults.contains("refused"),
                 List.of()));
     assertThat(flow.causes().stream().map(Flow.Cause::code).filter(Objects::nonNull))
         .containsExactlyElementsOf(Stream.ofNullable(cause).toList());
     assertThat(new FlowDiagnostic(monitor).run())
         .extracting(Finding::severity)
         .containsExactly(doctor);
+  }
+
+  @Test
+  void doctorSaysThatTheLatestEmailsFailed() {
+    given("two-refused");
+
+    assertThat(new FlowDiagnostic(monitor).run().getFirst().message()).contains("did not accept");
   }
 
   @Test
@@ -192,6 +205,10 @@ class FlowMonitorTest {
       case "quota" -> suspend(SuspensionReason.THROTTLED, true);
       case "fallback" -> when(routes.activeFallback()).thenReturn(Optional.of(mock(Route.class)));
       case "overdue" -> when(inbox.overdueFor(any(), anyBoolean())).thenReturn(LATE);
+      case "two-refused" ->
+          when(failedCalls.inARow(any())).thenReturn(Optional.of(new Overdue(2, EARLIER)));
+      case "three-refused" ->
+          when(failedCalls.inARow(any())).thenReturn(Optional.of(new Overdue(3, EARLIER)));
       case "unverified" -> when(ledger.state()).thenReturn(LedgerState.UNVERIFIED);
       case "missing" -> when(events.missing()).thenReturn(2L);
       case "unread" -> when(events.unreadFor(Flow.LATE_AFTER)).thenReturn(Optional.of(LATE));

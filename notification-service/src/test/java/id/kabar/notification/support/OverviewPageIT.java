@@ -43,6 +43,12 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.shows("#provider[data-tone=wait]", "Kabar cannot tell");
     try (var _ = ORDERS.hasAnEmptyFeed()) {
       browser.shows("#provider[data-tone=good]", "Emails are being sent");
+      PROVIDER.answers(422, "No such user");
+      for (String name : List.of("ani", "budi", "citra")) {
+        records().paidBy(name + "@example.com", UUID.randomUUID());
+      }
+      browser.shows("#provider[data-tone=plain]", "did not accept the latest emails");
+      assertThat(browser.text("#flow")).isEmpty();
     }
     eventually().until(() -> browser.text("#sent").matches("[1-9].*"));
     assertThat(browser.all("#chart text.count")).hasSize(3);
