@@ -17,7 +17,7 @@ public enum BounceReason {
   /** The provider did not try, because of an earlier bounce or complaint. */
   SUPPRESSED("suppressed"),
   /** The provider did not try, because the recipient has opted out. */
-  UNSUBSCRIBED("unsubscribed"),
+  UNSUBSCRIBED("recipient unsubscribed"),
   /** A filter rejected the content or the sender. */
   BLOCKED("blocked"),
   /** The sender's domain failed the receiving server's authentication. */
@@ -43,6 +43,9 @@ public enum BounceReason {
   }
 
   private static @Nullable BounceReason statedBy(Reply reply) {
+    if (reply.isHttp() && reply.meaning().isGuess()) {
+      return null; // an API's "domain" or "account" is the shop's
+    }
     return switch (reply.meaning()) {
       case UNSUBSCRIBED -> UNSUBSCRIBED;
       case SUPPRESSED -> SUPPRESSED;

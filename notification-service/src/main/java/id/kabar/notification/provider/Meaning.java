@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
  */
 public enum Meaning {
   // The provider did not try. SES reports that with the status of an unknown mailbox.
-  UNSUBSCRIBED(Blame.RECIPIENT, "unsubscribed|group unsubscribe|opted.out"),
+  UNSUBSCRIBED(
+      Blame.RECIPIENT,
+      "unsubscribed ?(address|recipient)\\b|group unsubscribe",
+      "\\b(recipient|user|address|contact) (has |is )?(unsubscribed|opted.out)"),
   SUPPRESSED(
       Blame.RECIPIENT,
       "suppress",
@@ -43,14 +46,20 @@ public enum Meaning {
       Blame.SENDER,
       status("1.[78]|7.[89]|7.11"),
       "sender (domain|identity|signature|verif|denied|(is )?not)|send ?as ?denied",
-      "(sender address|client host) rejected: (access denied|cannot|domain|need|not|user unknown)",
+      "sender address rejected: (domain not found|need fully|not owned|user unknown)",
       "(invalid|unknown|unauthorized|unverified) [`'\"]?(sender|from)",
       "\\bfrom[`'\"]? (address|field|header|parameter|domain)",
       "relay(ing)? (access )?(denied|not)|(unable|permitted|allowed) to relay",
-      "helo command|not verified|authenticat|not logged in|api key|starttls",
+      "helo command|not verified|authentication|not logged in|api key|starttls",
       "(sending|your account)\\b.{0,20}\\b(paused|suspended|disabled)"),
-  /** Postfix puts these words before any text of its policies, also before that of a limit. */
-  SENDER_REJECTED(Blame.SENDER, "sender (address|rejected)|client host"),
+  /**
+   * The rest of the reply may describe a limit: Postfix puts such words before any policy's text.
+   */
+  SENDER_REJECTED(Blame.SENDER, "sender (address|rejected)|client host|authenticat"),
+  SENDERS_OWN(
+      Blame.SENDER,
+      "send(er('s)?|ing) (domain|mailbox|user|quota)|your mailbox|for sending|return.path",
+      "submission|too many \\w+ recipients"),
   REPUTATION(Blame.SENDER, "reputation|bl[ao]ck.?list|blocked using|spamhaus|\\b(r|dns)bl\\b"),
 
   /** Kabar adds these words to a stored reply that blamed several recipients in a row. */
@@ -64,7 +73,7 @@ public enum Meaning {
       "(user|recipient|reach) (is )?over ?quota"),
   ADDRESS_UNKNOWN(
       Blame.RECIPIENT,
-      "\\b(unknown|no such|invalid|not a valid|bad|non-?existent)[ -](local )?(user\\b|recipient|mailbox|part)",
+      "\\b(unknown|no such|invalid|not a valid|bad|non-?existent)[ -](local )?(user\\b|recipient|mailbox|local part)",
       "\\b(user|mailbox|addressee|recipient( address)?) (is |was )?(unknown|not (found|known|recognized)|invalid)",
       "\\b(user|mailbox|recipient|address|email account)\\b.{0,30}\\bdoes ?n.t exist",
       "\\bno mailbox\\b|not our (user|customer)|user does ?n.t have an? \\S* ?account",
@@ -75,12 +84,13 @@ public enum Meaning {
       "\\bBadEmailAddress$|(?-i:\\bInvalid( Address)?$)"), // Postmark and SendGrid
   MAILBOX_DISABLED(
       Blame.RECIPIENT,
+      "5\\.2\\.1 .{0,80}(disabled|inactiv)",
       "(inactive|disabled) (user|recipient|mailbox)|recipient address rejected: inactive",
       "(recipient('s)?( account)?|reach) (is )?(disabled|inactive|blocked|suspended)"),
 
   CONTENT(
       Blame.MESSAGE,
-      "\\b(spam|unsolicited|virus|phishing|malware)\\b|content ?rejected|(bad|banned) content",
+      "\\b(spam|unsolicited|virus|phishing|malware)\\b(?!\\.\\w)|content ?rejected|(bad|banned) content",
       "(Spam|Virus)Notification|(?-i:\\bContent$)"), // Postmark and SendGrid
   BLOCKED(Blame.SENDER, "\\bblocked\\b"),
   SESSION(
@@ -89,10 +99,12 @@ public enum Meaning {
       "starttls|client host|\\bhelo\\b|relay(ing)? (access )?denied|blocked using|bl[ao]cklist"),
   SENDERS_HOST(Blame.SENDER, "reverse (dns|lookup)|\\b(ptr|rdns|ehlo|from:)|your (ip|domain|host)"),
 
+  LIMIT(Blame.SENDER, "\\blimit(ed|s)?\\b|too many"),
+
   DOMAIN_UNKNOWN(
       Blame.RECIPIENT,
       status("1.2|1.10"),
-      "recipient address rejected: domain|unroute?able (mail )?domain|\\b(no|null) ?mx\\b"),
+      "recipient address rejected: domain not found|unroute?able (mail )?domain|\\b(no|null) ?mx\\b"),
   BAD_DESTINATION(Blame.RECIPIENT, status("1.[12346]|1.10")),
   POLICY(Blame.SENDER, "\\b(sender|polic(y|ies)|ip|abuse|complaints?|not accept)\\b|spoof"),
   MAILBOX_STATUS(Blame.RECIPIENT, status("2.1")),
@@ -106,11 +118,10 @@ public enum Meaning {
       "\\bfrom(:|[. ](e?mail|name|address|field|header|parameter|domain))",
       "(invalid|send( e?mails?)?) from|domain\\b.{0,60}\\bnot (allowed|authorized|registered)"),
 
-  // A server could say these three of the sender too, so they do not end the comparison of replies.
   PROBABLY_UNKNOWN(
       Blame.RECIPIENT,
       "\\b(host|domain)( name)? (is )?(unknown|not (found|reachable)|does ?n.t exist)",
-      "(unknown|invalid|no such|not a valid) (domain|host|(e?mail )?address|account|person)",
+      "(unknown|invalid|no such|not a valid) (domain|(e?mail )?address|account|person)",
       "(address|account) (unknown|not found|does ?n.t exist)|no longer (valid|exists|in use)"),
   PROBABLY_DISABLED(
       Blame.RECIPIENT,
@@ -134,8 +145,8 @@ public enum Meaning {
   DENIED(
       Blame.SENDER,
       status("7.\\d+|4.5|5.3"),
-      "\\b(tls|relay(ing)?|listed|banned|block|limit(ed|s)?)\\b",
-      "too many|connections?\\b|sending|not (allowed|authori[sz]ed|permitted)|access denied"),
+      "\\b(tls|relay(ing)?|listed|banned|block)\\b",
+      "connections?\\b|sending|not (allowed|authori[sz]ed|permitted)|access denied"),
   MALFORMED(Blame.MESSAGE, status("6.\\d+"), "\\bheaders?\\b"),
   UNEXPLAINED(Blame.NOBODY, "");
 
@@ -157,6 +168,11 @@ public enum Meaning {
 
   public Blame blame() {
     return blame;
+  }
+
+  /** Whether it blames the recipient in words that a server could also say of the sender. */
+  public boolean isGuess() {
+    return this == PROBABLY_UNKNOWN || this == PROBABLY_DISABLED || this == PROBABLY_FULL;
   }
 
   boolean isIn(String text) {

@@ -40,6 +40,10 @@ public final class Reply {
     return Stream.of(rows).anyMatch(row -> row.isIn(text));
   }
 
+  boolean isHttp() {
+    return text.startsWith("HTTP ");
+  }
+
   boolean isTemporary() {
     return TEMPORARY.matcher(text).lookingAt();
   }

@@ -170,7 +170,10 @@ class ProviderCalls {
         if (ready.nextSender() != null && FailureClassifier.rejectsSenderHeaders(e.report())) {
           throw new SenderRejected(Failure.ofOwnSender(report));
         }
-        Duration sharedFor = call.evidenceOf(e.report()).flatMap(failedCalls::record).orElse(null);
+        Duration sharedFor =
+            call.evidenceOf(e.report(), ready.brandSender())
+                .flatMap(failedCalls::record)
+                .orElse(null);
         Call failed = call.failedWith(e.report(), ready.brandSender(), sharedFor);
         Failure failure = route.state().onFailure(failed, report);
         lastFailure = failure;

@@ -41,8 +41,13 @@ with result as materialized (
     update inbox i
     set (due_at, failures) = (select case when sender_form is null then now() + delay else least(i.since, now()) end, failures
                               from released r where r.event_id = i.event_id),
-        -- The retries after a shared refusal yield to other emails, as a newsletter does.
+        -- The retries after a shared refusal yield to other emails, as a newsletter does, but do not queue behind one.
         priority = case when priority = 'ORDINARY' and (select shared_at is not null from failed_call where event_id = i.event_id)
+                             and (select exists (select from failed_call where event_id = head.event_id)
+                                  from inbox head
+                                  where priority = 'BULK' and large = i.large
+                                  order by due_at at time zone 'UTC' -- as in the index
+                                  limit 1) is not false
                         then 'BULK' else priority
                    end
     where event_id = any(array(select event_id from released where delay is not null))

@@ -98,7 +98,7 @@ class EmailCountsIT {
           REJECTED             | 550 5.1.1         |                                                          | 0 | 1 | 1
           BOUNCED              | Permanent General |                                                          | 0 | 1 | 1
           BOUNCED              | Suppressed        |                                                          | 0 | 1 | 1
-          NOT_SENT_BY_PROVIDER | Unsubscribed      |                                                          | 0 | 0 | 0
+          NOT_SENT_BY_PROVIDER | Unsubscribed Address |                                                          | 0 | 0 | 0
           BOUNCED              | 5.7.515           |                                                          | 1 | 0 | 0
           NOT_SENT_BY_PROVIDER | mailbox full      |                                                          | 0 | 1 | 1
           REJECTED             | 550 5.1.1         | dead_letter set state = 'DISCARDED', settled_at = now()  | 0 | 0 | 1

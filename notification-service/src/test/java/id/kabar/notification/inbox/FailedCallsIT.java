@@ -132,6 +132,16 @@ class FailedCallsIT {
   }
 
   @Test
+  void markedEmailDoesNotQueueBehindANewsletter() {
+    store.enqueue(GivenStore.receipt());
+    store.run("update inbox set priority = 'BULK'");
+
+    threeRefused();
+
+    assertThat(store.claim()).hasSize(3);
+  }
+
+  @Test
   void onlyAMarkedEmailMayPauseForAnHour() {
     threeRefused();
     refuse(claimed(GivenStore.receipt()), "other@x", "450 Later");
@@ -158,7 +168,7 @@ class FailedCallsIT {
         FailureReport.smtp(Stage.RECIPIENT, Integer.parseInt(reply.substring(0, 3)), reply);
     Optional<Duration> sharedFor =
         Call.start(email.eventId(), to, false, email.shopCopy())
-            .evidenceOf(report)
+            .evidenceOf(report, false)
             .flatMap(calls::record);
     store.results.retryLater(
         List.of(new Retry(email, GivenStore.failure(Cause.REJECTED), 0, FailedCalls.MAX_PAUSE)));

@@ -60,6 +60,7 @@ class BounceReasonTest {
           ADDRESS_UNKNOWN | validation_error             | Invalid `to` field.
           ADDRESS_UNKNOWN | personalizations.0.to.0.email | Does not contain a valid address.
                           | from.email                   | Does not contain a valid address.
+                          | not_found                    | Domain not found
                           | NotFoundException            | Configuration set does not exist.
                           | MessageRejected              | Email address is not verified.
           """)

@@ -152,12 +152,14 @@ class PostfixRejectionsIT extends SeveralInstances {
       long expected = Math.min(5 * period, BACKLOG.size());
       eventually()
           .until(
-              () ->
-                  good.stream().filter(this::isSent).count() == expected
-                      && good.stream().allMatch(each -> isSent(each) || isPaused(each)));
+              () -> {
+                allowProbe();
+                return good.stream().filter(this::isSent).count() == expected
+                    && good.stream().allMatch(each -> isSent(each) || isPaused(each));
+              });
       if (good.size() < BACKLOG.size()) {
         good.add(OrderPaidRecords.to(topic).paidBy(BACKLOG.get(good.size()), UUID.randomUUID()));
-        eventually().until(() -> isPaused(good.getLast()));
+        eventually().until(() -> wasTried(good.getLast()));
       }
     }
 
@@ -270,8 +272,11 @@ class PostfixRejectionsIT extends SeveralInstances {
         .count();
   }
 
+  private void allowProbe() {
+    jdbc.sql("update provider set shut_until = now() where untried_probe_at is not null").update();
+  }
+
   private void endPauses() {
-    jdbc.sql("update provider set shut_until = now() where shut_until is not null").update();
     jdbc.sql(
             "update inbox set due_at = now() where event_id in (select event_id from inbox for update skip locked)")
         .update();

@@ -49,19 +49,21 @@ public record Call(
   }
 
   /** What all instances need to know of a failure; empty if the provider had no part in it. */
-  public Optional<FailedCall> evidenceOf(FailureReport report) {
+  public Optional<FailedCall> evidenceOf(FailureReport report, boolean ofBrand) {
     FailureKind kind = FailureClassifier.classify(report);
     if (kind == FailureKind.BUSY || report.stage() == Stage.PREPARE) {
       return Optional.empty();
     }
     Reply reply = FailureClassifier.read(report);
-    Sharing sharing = FailureClassifier.sharingOf(report);
+    Sharing sharing =
+        ofBrand && FailureClassifier.rejectsSender(report)
+            ? Sharing.NEVER
+            : FailureClassifier.sharingOf(report);
     boolean blamesRecipient =
         reply.blames(Meaning.Blame.RECIPIENT) && !FailureClassifier.concernsConnection(report);
-    // The same deferral of several domains is the relay's own DNS. Its text may name each domain.
-    boolean byDomain = blamesRecipient && kind == FailureKind.DEFERRED;
-    String signature =
-        byDomain ? reply.meaning().name() : FailureDetector.signature(report.masked());
+    // The same deferral of several domains is the relay's own DNS.
+    boolean byDomain = reply.names(Meaning.DOMAIN_UNKNOWN);
+
     boolean compared =
         report.stage() == Stage.HTTP_REQUEST
             ? FailureClassifier.isUnexplained(report)
@@ -71,7 +73,7 @@ public record Call(
             eventId,
             shopCopy ? null : (short) recipient,
             blamesRecipient,
-            compared ? signature.hashCode() : null,
+            compared ? FailureDetector.signature(report.masked()).hashCode() : null,
             shopCopy ? null : (short) (byDomain ? domain : recipient),
             sharing));
   }

@@ -80,11 +80,15 @@ public final class FailureClassifier {
 
   /** When the same reply to several recipients is a shared refusal. Only a mail server's can be. */
   static Sharing sharingOf(FailureReport report) {
-    Meaning meaning = read(report).meaning();
+    Reply reply = read(report);
+    Meaning meaning = reply.meaning();
     boolean mayBeLimit =
         switch (classify(report)) {
           case REJECTED -> meaning != Meaning.DOMAIN_AUTHENTICATION;
-          case DEFERRED -> meaning != Meaning.MAILBOX_FULL && meaning != Meaning.MAILBOX_BUSY;
+          case DEFERRED ->
+              !concernsOneEmail(reply)
+                  || meaning == Meaning.MAILBOX_STATUS
+                  || reply.names(Meaning.DOMAIN_UNKNOWN);
           case ACCOUNT -> meaning == Meaning.SENDER_REJECTED;
           default -> false;
         };
@@ -185,6 +189,9 @@ public final class FailureClassifier {
     if (code == 421) {
       return UNAVAILABLE;
     }
+    if (!permanent && !early && reply.names(Meaning.GREYLISTING)) {
+      return DEFERRED;
+    }
     if (LOGIN_REPLIES.contains(code) || namesAccount(reply) || report.stage() == Stage.LOGIN) {
       return ACCOUNT;
     }
@@ -226,10 +233,7 @@ public final class FailureClassifier {
 
   /** Whether the reply leaves no doubt that other emails would be accepted. */
   private static boolean concernsOneEmail(Reply reply) {
-    return switch (reply.meaning()) {
-      case SIZE_OR_FILE -> true;
-      case PROBABLY_UNKNOWN, PROBABLY_DISABLED, PROBABLY_FULL -> false;
-      default -> reply.blames(Meaning.Blame.RECIPIENT);
-    };
+    return reply.meaning() == Meaning.SIZE_OR_FILE
+        || (reply.blames(Meaning.Blame.RECIPIENT) && !reply.meaning().isGuess());
   }
 }

@@ -29,9 +29,10 @@ public final class FailureDetector {
 
   private static final int MAX_TRACKED = 10_000;
 
-  /** A word with a digit, other than the status and the enhanced status. */
+  /** A domain or a word with a digit, other than the status and the enhanced status. */
   private static final Pattern VARIABLE_WORD =
-      Pattern.compile("(?<!\\S)(?<!^(?:HTTP|SMTP) )(?![45]\\.\\d\\.\\d+ )[^\\s\\d]*\\d\\S*");
+      Pattern.compile(
+          "(?<!\\S)(?<!^(?:HTTP|SMTP) )(?![45]\\.\\d\\.\\d+ )[^\\s\\d]*(?:\\d|\\w\\.\\w)\\S*");
 
   /** An email's first and latest failure of the same kind, by {@link System#nanoTime()}. */
   private record History(FailureKind kind, long since, long latest) {}

@@ -30,6 +30,8 @@ class CallTest {
           END_OF_DATA  | 554 | Looks like spam              | IN_A_ROW | true  | false
           RECIPIENT    | 450 | 4.1.2 Domain not found       | IN_A_ROW | true  | true
           RECIPIENT    | 550 | This account is deactivated  | IN_A_ROW | true  | true
+          RECIPIENT    | 450 | 4.2.1 Enough                 | IN_A_ROW | true  | true
+          RECIPIENT    | 450 | 4.1.1 User unknown           | NEVER    | false | true
           RECIPIENT    | 550 | 5.1.1 User unknown           | NEVER    | false | true
           RECIPIENT    | 452 | 4.2.2 Mailbox full           | NEVER    | false | true
           RECIPIENT    | 450 | User is receiving too much   | NEVER    | false | true
@@ -56,7 +58,7 @@ class CallTest {
 
   @ParameterizedTest
   @CsvSource({"450, 4.1.2 No DOMAIN, 2", "450, Later, 3", "550, This account is closed, 3"})
-  void deferralThatBlamesTheRecipientIsWitnessedByDomains(int code, String text, int witnesses) {
+  void deferredDomainIsWitnessedByDomains(int code, String text, int witnesses) {
     List<FailedCall> calls =
         Stream.of("a@one.example", "A@ONE.example", "b@one.example", "a@two.example")
             .flatMap(
@@ -74,6 +76,17 @@ class CallTest {
     assertThat(calls.stream().map(FailedCall::witness).distinct()).hasSize(witnesses);
   }
 
+  @ParameterizedTest
+  @CsvSource({"Sender address rejected, NEVER", "Enough for now, ALWAYS"})
+  void brandsRejectedSenderIsNoLimit(String text, Sharing sharing) {
+    Call call = Call.start(UUID.randomUUID(), "a@b", false, false);
+
+    assertThat(
+            call.evidenceOf(FailureReport.smtp(Stage.RECIPIENT, 550, text), true)
+                .map(FailedCall::sharing))
+        .hasValue(sharing);
+  }
+
   @Test
   void copiesAndLocalFailuresAreNoEvidence() {
     var refusal = FailureReport.smtp(Stage.RECIPIENT, 550, "No");
@@ -86,6 +99,6 @@ class CallTest {
   }
 
   private static Optional<FailedCall> evidence(String to, boolean copy, FailureReport report) {
-    return Call.start(UUID.randomUUID(), to, false, copy).evidenceOf(report);
+    return Call.start(UUID.randomUUID(), to, false, copy).evidenceOf(report, false);
   }
 }
