@@ -59,7 +59,8 @@ record Advice(String summary, List<EmailAction> actions) {
       }
       return email.wasCorrectedSince()
           ? "It did not reach the old address, and has not been sent to the corrected one yet."
-          : "It was not delivered, but Kabar may have tried only the old address; send it again to try the corrected one.";
+          : failure
+              + ", but that may concern only the old address; send it again to try the corrected one.";
     }
     return switch (situation) {
       case WAITING -> waiting(email);

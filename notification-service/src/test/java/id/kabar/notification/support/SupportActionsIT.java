@@ -137,7 +137,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertAdvice(
         receipt,
         "ADDRESS_UNKNOWN",
-        "It was not delivered, but Kabar may have tried only the old address; send it again to try the corrected one.",
+        "This address does not exist, but that may concern only the old address; send it again to try the corrected one.",
         "SEND_AGAIN",
         "CORRECT_ADDRESS",
         "MARK_HANDLED");
