@@ -39,10 +39,11 @@ class ReleasedServerIT {
     }
   }
 
-  private static final Released LATEST = new Released("0.6.0", "9aaf265");
+  private static final Released LATEST = new Released("0.7.0", "95fbc1c");
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
-  static final List<Released> RECENT = List.of(new Released("0.5.0", "33e5667"), LATEST);
-  static final List<Released> OLDER = List.of(OLDEST, new Released("0.4.0", "20ffe7b"));
+  static final List<Released> RECENT = List.of(new Released("0.6.0", "9aaf265"), LATEST);
+  static final List<Released> OLDER =
+      List.of(OLDEST, new Released("0.4.0", "20ffe7b"), new Released("0.5.0", "33e5667"));
 
   private static UnpackedRelease release;
   @TempDir private Path folder;
@@ -92,7 +93,7 @@ class ReleasedServerIT {
 
   @Test
   void checkRestoresTheBackupWithoutSettingUpAServer() {
-    for (Released released : OLDER) {
+    for (Released released : List.of(OLDEST, OLDER.getLast())) {
       assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
           .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
     }
