@@ -36,6 +36,7 @@ enum Guarantee {
   VIEWS_AGREE,
   /** "Handled" closes no email that has arrived, and no report with another error. */
   SUPPORT_CLOSES_ONLY_REJECTIONS,
+  CORRECTED_ADDRESS_CAN_BE_TRIED,
   SEARCH_FINDS_CUSTOMER;
 
   /** Ends a run. */

@@ -1,8 +1,10 @@
 package id.kabar.model;
 
 import id.kabar.model.Report.State;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -131,16 +133,25 @@ final class Operator {
             });
   }
 
-  /** An email of another kind that this removes is missed at the end of the run. */
-  void discardWaitingReceipts() {
+  /**
+   * An odd target selects one address. An email of another kind or customer that this removes is
+   * missed at the end of the run.
+   */
+  void discardWaitingReceipts(Step step) {
+    Optional<String> to =
+        step.pick(shop.customers()).filter(_ -> step.target() % 2 == 1).map(Customer::address);
+    var request = new HashMap<>(Map.of("kind", "receipt", "reason", "a runaway loop"));
+    to.ifPresent(address -> request.put("to", address));
     List<UUID> before = guarantees.ledger.waiting();
-    world
-        .notificationService
-        .post("/waiting-emails/discard", Map.of("kind", "receipt", "reason", "a runaway loop"))
-        .requireSuccess();
+    world.notificationService.post("/waiting-emails/discard", request).requireSuccess();
     List<UUID> after = guarantees.ledger.waiting();
     before.stream()
         .filter(id -> !after.contains(id) && guarantees.ledger.nameOf(id).kind().equals("receipt"))
+        .filter(
+            id ->
+                to.stream()
+                    .allMatch(
+                        shop.reportOf(guarantees.ledger.nameOf(id)).customer.addresses()::contains))
         .forEach(guarantees.accounts::noteDiscarded);
   }
 

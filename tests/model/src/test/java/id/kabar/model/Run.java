@@ -246,7 +246,7 @@ final class Run {
       case RECEIVE -> sender.receive();
       case CLAIM -> sender.claim();
       case SEND -> sender.send(Response.ACCEPT);
-      case SEND_AND_BE_REJECTED -> sender.send(Response.REJECT);
+      case SEND_AND_BE_REJECTED -> sendAndBeRejected(step);
       case SEND_AND_LOSE_RESPONSE -> sender.send(Response.LOST);
       case SEND_AND_CRASH -> {
         if (step.target() == 2) {
@@ -379,7 +379,7 @@ final class Run {
       case FORCE_REPLAY -> operator.forceReplay();
       case DISCARD -> operator.discard();
       case DISCARD_WAITING -> operator.discardWaiting(step);
-      case DISCARD_WAITING_RECEIPTS -> operator.discardWaitingReceipts();
+      case DISCARD_WAITING_RECEIPTS -> operator.discardWaitingReceipts(step);
       case PAUSE -> operator.pause();
       case RESUME -> operator.resume();
       case RETRY_ROW -> step.pick(operator.failedRows()).ifPresent(operator::retry);
@@ -430,6 +430,18 @@ final class Run {
 
   private void pay() {
     entrances.report(shop.pay(shop.newCustomer(false)));
+  }
+
+  /** For the target 2, support corrects an address during the attempt. */
+  private void sendAndBeRejected(Step step) {
+    pick(step, Customer::isCorrectable)
+        .filter(_ -> step.target() == 2)
+        .ifPresentOrElse(
+            customer -> {
+              sender.sendToWrongAddressWhile(() -> support.correct(customer));
+              support.checkCorrectedAddressCanBeTried(customer);
+            },
+            () -> sender.send(Response.REJECT));
   }
 
   private Optional<Report> correctionRow(Step step) {

@@ -79,6 +79,19 @@ final class Sender {
     world.provider.respond(Response.ACCEPT);
   }
 
+  /** The first call's address is rejected, and the action runs before that result is recorded. */
+  void sendToWrongAddressWhile(Runnable action) {
+    world.provider.respond(Response.REJECT_ADDRESS);
+    claim();
+    claimed.forEach(sending::send);
+    claimed.clear();
+    world.advance(Duration.ofSeconds(1));
+    action.run();
+    world.advance(Duration.ofSeconds(1));
+    sending.writeResults();
+    send(Response.ACCEPT);
+  }
+
   void finishClaims() {
     claimed.forEach(sending::send);
     sending.writeResults();

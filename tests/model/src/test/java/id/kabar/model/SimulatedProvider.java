@@ -32,6 +32,7 @@ final class SimulatedProvider implements RawEmailProvider {
   enum Response {
     ACCEPT,
     REJECT,
+    REJECT_ADDRESS,
     /** The email is accepted, and the caller does not learn of it. */
     LOST
   }
@@ -153,10 +154,10 @@ final class SimulatedProvider implements RawEmailProvider {
   }
 
   private Message accept(UUID key, Email email, RawMessage mime, Response response) {
-    if (response == Response.REJECT) {
+    if (response == Response.REJECT || response == Response.REJECT_ADDRESS) {
+      String reply = response == Response.REJECT ? nextRejection() : "No such user";
       faults.put(EmailName.parse(email.subject()), Fault.REJECTED);
-      throw new EmailNotSent(
-          FailureReport.http(422, null, nextRejection()).withHint(FailureKind.REJECTED));
+      throw new EmailNotSent(FailureReport.http(422, null, reply).withHint(FailureKind.REJECTED));
     }
     var message =
         new Message(

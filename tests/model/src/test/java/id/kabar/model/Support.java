@@ -46,6 +46,28 @@ final class Support {
             postToOrder(customer, "/corrections", Map.of("to", address, "sendFailed", true)));
   }
 
+  /** Right after a correction, another correction must not be the only way to send an email. */
+  void checkCorrectedAddressCanBeTried(Customer customer) {
+    if (!world.link.up) {
+      return;
+    }
+    entrances.orderIdOf(customer).stream()
+        .flatMap(
+            id -> world.notificationService.get("/orders/" + id).required("emails").valueStream())
+        .filter(
+            email ->
+                !email.path("otherRecipient").asBoolean(false)
+                    && !email.path("redirected").asBoolean(false))
+        .forEach(
+            email -> {
+              List<String> actions =
+                  email.required("actions").valueStream().map(JsonNode::asString).toList();
+              Guarantee.CORRECTED_ADDRESS_CAN_BE_TRIED.require(
+                  actions.contains("SEND_AGAIN") || !actions.contains("CORRECT_ADDRESS"),
+                  email::toString);
+            });
+  }
+
   void correctAndResend(Customer customer) {
     correct(
         customer,
