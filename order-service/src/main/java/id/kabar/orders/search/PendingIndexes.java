@@ -65,12 +65,18 @@ class PendingIndexes {
       // This also releases the query's snapshot, for which the build would wait forever.
       locking.execute("set local idle_in_transaction_session_timeout = 0");
       building.execute("set statement_timeout = 0");
-      for (Index index : list()) {
-        log.info("Building the index {}; search finds only whole addresses meanwhile", index.name);
-        building.execute("drop index concurrently if exists " + index.name); // an interrupted one
-        building.execute("create index concurrently " + index.definition);
+      try {
+        for (Index index : list()) {
+          log.info(
+              "Building the index {}; search finds only whole addresses meanwhile", index.name);
+          building.execute("drop index concurrently if exists " + index.name); // an interrupted one
+          building.execute("create index concurrently " + index.definition);
+        }
+      } finally {
+        if (!builder.isClosed()) {
+          building.execute("reset statement_timeout"); // a pooler reuses the session
+        }
       }
-      building.execute("reset statement_timeout"); // a pooler reuses the session
     }
   }
 
