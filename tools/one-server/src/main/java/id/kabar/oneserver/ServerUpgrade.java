@@ -19,17 +19,29 @@ public final class ServerUpgrade {
   private final Backups backups;
   private final ServerBackup backup;
   private final Consumer<Release> pull;
+  private final InstantSource clock;
 
   public ServerUpgrade(ServerFolder folder, boolean pull) {
-    this(folder, Compose.docker(), pull ? new BaseImages()::pull : _ -> {}, InstantSource.system());
+    this(
+        folder,
+        Compose.docker(),
+        pull ? new BaseImages()::pull : _ -> {},
+        InstantSource.system(),
+        new Backups(folder));
   }
 
-  ServerUpgrade(ServerFolder folder, Compose compose, Consumer<Release> pull, InstantSource clock) {
+  ServerUpgrade(
+      ServerFolder folder,
+      Compose compose,
+      Consumer<Release> pull,
+      InstantSource clock,
+      Backups backups) {
     this.folder = folder;
     this.containers = new Containers(folder, compose);
-    this.backups = new Backups(folder);
-    this.backup = new ServerBackup(folder, compose, clock);
+    this.backups = backups;
+    this.backup = new ServerBackup(folder, compose, clock, backups);
     this.pull = pull;
+    this.clock = clock;
   }
 
   /** Returns the command that undoes the upgrade. */
@@ -62,14 +74,16 @@ public final class ServerUpgrade {
 
   private Path prepare(Release release) throws IOException {
     try {
+      backups.requireSpace(clock.instant());
       containers.startDatabases();
       pull.accept(release); // it can take minutes, by which the backup would be outdated
+      backups.requireSpace(clock.instant()); // the images have taken some
       Path saved = backup.writeComplete(Occasion.UPGRADE);
       Terminal.good("Wrote %s", saved);
       containers.build(release, backups.work());
       return saved;
     } catch (ServerFailed e) {
-      throw new ServerFailed(e.getMessage() + " The upgrade has changed nothing.", e);
+      throw new ServerFailed(e.getMessage() + "\nThe upgrade has changed nothing.", e);
     }
   }
 

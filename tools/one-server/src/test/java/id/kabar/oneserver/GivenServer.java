@@ -94,7 +94,9 @@ final class GivenServer implements Compose, InstantSource {
   }
 
   String upgrade(String version) throws IOException {
-    return new ServerUpgrade(folder, this, _ -> steps.add("pull"), this).to(release(version));
+    return new ServerUpgrade(
+            folder, this, _ -> steps.add("pull"), this, new Backups(folder, () -> freeBytes))
+        .to(release(version));
   }
 
   /** Everything in backups/ but the lock. */

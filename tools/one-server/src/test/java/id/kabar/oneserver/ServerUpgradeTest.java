@@ -22,6 +22,28 @@ class ServerUpgradeTest {
   }
 
   @Test
+  void doesNotStartWithoutSpaceForItsBackup() throws IOException {
+    Path last = server.backUp(null);
+    server.freeBytes = 1;
+
+    assertThatThrownBy(() -> server.upgrade("1.10.0"))
+        .hasMessageContainingAll("Enlarge the disk", "changed nothing");
+
+    assertThat(server.steps).isEmpty();
+    assertThat(server.backups()).containsExactly(last);
+  }
+
+  @Test
+  void checksTheSpaceAgainAfterPullingTheImages() {
+    server.backUp(null);
+    server.during = _ -> server.freeBytes = 1;
+
+    assertThatThrownBy(() -> server.upgrade("1.10.0")).hasMessageContaining("Enlarge the disk");
+
+    assertThat(server.steps).endsWith("pull");
+  }
+
+  @Test
   void backsUpAndBuildsBeforeItReplacesKabarsFilesOnly() throws IOException {
     server.upgrade("1.10.0");
 

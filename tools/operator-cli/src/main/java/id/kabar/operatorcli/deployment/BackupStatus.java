@@ -32,6 +32,9 @@ public record BackupStatus(
   /** The warning begins this many bytes before backups stop. */
   private static final long RESERVE = 1_000_000_000;
 
+  /** A failed write leaves a few megabytes free: PostgreSQL allocates 16 MB at a time. */
+  private static final long FULL = 100_000_000;
+
   /** The bytes to free before another backup can start; zero or negative if it can. */
   public long missingBytes() {
     return SPACE_FACTOR * lastBytes - freeBytes;
@@ -51,7 +54,7 @@ public record BackupStatus(
   }
 
   List<Doctor.Finding> assess() {
-    return List.of(assessAge(), assessSpace());
+    return List.of(assessSpace(), assessAge());
   }
 
   private Doctor.Finding assessSpace() {
@@ -61,6 +64,10 @@ public record BackupStatus(
     String fix =
         "Free at least %s: remove old backups and lower --keep, or enlarge the disk."
             .formatted(megabytes(missingBytes() + RESERVE));
+    if (freeBytes < FULL) {
+      String full = "The disk is full, which stops any database or broker on it. ";
+      return new Doctor.Finding("server", "disk", "ERROR", full + describeSpace(), fix);
+    }
     return new Doctor.Finding(
         "server", "disk", missingBytes() > 0 ? "ERROR" : "WARNING", describeSpace(), fix);
   }

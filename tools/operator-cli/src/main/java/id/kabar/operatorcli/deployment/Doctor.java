@@ -45,10 +45,11 @@ public final class Doctor implements Callable<Integer> {
     List<Finding> findings = new ArrayList<>();
     try (Deployment deployment = on.deployment()) {
       Optional<BackupStatus> backups = deployment.backups();
+      // First, because a full disk causes the services' errors.
+      backups.ifPresent(status -> findings.addAll(shown("server", status.assess())));
       for (OperatorApi service : SERVICES) {
         findings.addAll(shown(service.label(), examine(deployment, service, backups.isPresent())));
       }
-      backups.ifPresent(status -> findings.addAll(shown("server", status.assess())));
     }
     Report report = new Report(count(findings, "ERROR"), count(findings, "WARNING"), findings);
     if (json) {

@@ -47,6 +47,21 @@ class DoctorTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"0", "50000", "200000000"})
+  void namesAFullDiskFirstWhateverTheSizeOfTheBackups(long lastBytes) throws IOException {
+    var status = new BackupStatus(Duration.ZERO, false, lastBytes, 9_000_000);
+    try (FakeDeployment deployment = withoutStandby()) {
+      CommandRun run = deployment.kabar(status, "doctor");
+
+      assertThat(run.output().lines().filter(line -> line.startsWith("  ")))
+          .first()
+          .asString()
+          .containsPattern("ERROR +disk: .* is full");
+      assertThat(run.code()).isOne();
+    }
+  }
+
   @Test
   void otherDeploymentsNeedAStandby() throws IOException {
     try (FakeDeployment deployment = withoutStandby()) {
