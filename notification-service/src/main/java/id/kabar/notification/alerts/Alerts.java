@@ -6,6 +6,7 @@ import id.kabar.notification.store.DatabaseErrors;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +30,9 @@ class Alerts {
   private final BackupAge backup;
   private final Incidents incidents;
   private final ChatWebhook webhook;
+  private final DatabaseOutage outage;
   private final Set<String> failingTasks = ConcurrentHashMap.newKeySet();
+  private final Semaphore posting = new Semaphore(1);
 
   Alerts(
       SendingConditions sending,
@@ -37,13 +40,15 @@ class Alerts {
       FailureConditions failures,
       BackupAge backup,
       Incidents incidents,
-      ChatWebhook webhook) {
+      ChatWebhook webhook,
+      DatabaseOutage outage) {
     this.sending = sending;
     this.arrival = arrival;
     this.failures = failures;
     this.backup = backup;
     this.incidents = incidents;
     this.webhook = webhook;
+    this.outage = outage;
   }
 
   @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
@@ -77,10 +82,20 @@ class Alerts {
             });
   }
 
-  /** One message per run, because Slack accepts about one per second. */
-  @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
+  /**
+   * One message per run, because Slack accepts about one per second. Not a fixed delay: such tasks
+   * share one thread, on which each waits for an unavailable database.
+   */
+  @Scheduled(fixedRate = 5, timeUnit = TimeUnit.SECONDS)
   void postNext() {
-    run("post alerts", () -> incidents.claim().ifPresent(this::post));
+    if (posting.tryAcquire()) {
+      try {
+        run("post alerts", () -> incidents.claim().ifPresent(this::post));
+        outage.observe(!failingTasks.isEmpty());
+      } finally {
+        posting.release();
+      }
+    }
   }
 
   /** Posted before recorded: a crash in between repeats the message; the reverse would lose it. */
@@ -105,6 +120,7 @@ class Alerts {
       task.run();
       failingTasks.remove(name);
     } catch (DataAccessException | TransactionException e) {
+      outage.recordFailure();
       if (failingTasks.add(name)) {
         log.warn("Failed to {}: {}; retrying", name, DatabaseErrors.describe(e));
       }

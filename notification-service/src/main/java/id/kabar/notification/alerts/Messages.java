@@ -55,6 +55,20 @@ class Messages {
     return problem("Still open: " + observation.alert().problem() + ".", observation);
   }
 
+  String databaseFails(Instant since) {
+    return message(
+        "Problem: The database of notification-service is failing" + since(since),
+        "Emails and other alerts may wait until it recovers.\nCheck whether its disk is full and whether PostgreSQL runs. Start with `kabar doctor`.",
+        "");
+  }
+
+  String databaseRecovered(Instant since) {
+    return message(
+        "Resolved: The database of notification-service works again" + since(since),
+        "No action is needed.",
+        "");
+  }
+
   /** Ends a sentence. */
   static String since(Instant time) {
     return " (since " + TIME.format(time) + ").";

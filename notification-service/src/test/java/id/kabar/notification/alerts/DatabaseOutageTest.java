@@ -1,0 +1,115 @@
+package id.kabar.notification.alerts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.reset;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
+import java.time.Instant;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.dao.DataAccessResourceFailureException;
+
+class DatabaseOutageTest {
+
+  private static final RuntimeException FAILURE =
+      new DataAccessResourceFailureException("ani@example.com");
+
+  @AutoClose private final GivenChannel channel = new GivenChannel();
+  private final AlertSettings settings = new AlertSettings(channel.url(), "http://localhost:9082");
+  private final ChatWebhook webhook =
+      new ChatWebhook(settings, Clock.systemUTC(), new SimpleMeterRegistry());
+  private final Incidents incidents = mock();
+  private Instant now = Instant.parse("2027-01-01T10:00:00Z");
+  private final Alerts alerts =
+      new Alerts(
+          mock(),
+          mock(),
+          mock(),
+          mock(),
+          incidents,
+          webhook,
+          new DatabaseOutage(webhook, new Messages(settings, ""), () -> now));
+
+  @Test
+  void postsOnceAfterTwoMinutesAndOnceOnRecovery() {
+    failFor(120);
+    assertThat(channel.messages).isEmpty();
+
+    failFor(5);
+    assertThat(channel.messages)
+        .singleElement()
+        .asString()
+        .contains("Problem: The database", "10:00 UTC", "disk is full")
+        .doesNotContain("ani@");
+
+    failFor(300);
+    runFor(300);
+    assertThat(channel.messages).hasSize(2).last().asString().contains("Resolved: The database");
+
+    failFor(125);
+    assertThat(channel.messages).hasSize(3);
+  }
+
+  @Test
+  void postsIfOnlyWritesFail() {
+    doThrow(FAILURE).when(incidents).record(any());
+
+    runFor(300);
+
+    assertThat(channel.messages).singleElement().asString().contains("Problem");
+  }
+
+  @Test
+  void repeatedRestartsAreOneOutage() {
+    for (int i = 0; i < 8; i++) {
+      failFor(20);
+      runFor(20);
+    }
+
+    assertThat(channel.messages).singleElement().asString().contains("Problem");
+  }
+
+  @Test
+  void shortOutagesPostNothing() {
+    failFor(110);
+    runFor(90);
+    failFor(110);
+    runFor(90);
+
+    assertThat(channel.requests).hasValue(0);
+  }
+
+  @Test
+  void retriesBothMessagesAfterTheWebhooksPause() {
+    channel.respondsWith(429);
+    failFor(200);
+    assertThat(channel.requests).hasValue(1);
+    channel.respondsWith(200);
+    failFor(60);
+
+    channel.respondsWith(500);
+    runFor(90);
+    channel.respondsWith(200);
+    runFor(90);
+
+    assertThat(channel.messages).hasSize(2).last().asString().contains("Resolved");
+  }
+
+  private void failFor(int seconds) {
+    doThrow(FAILURE).when(incidents).claim();
+    runFor(seconds);
+    reset(incidents);
+  }
+
+  private void runFor(int seconds) {
+    for (int passed = 0; passed < seconds; passed += 5) {
+      alerts.observeEmails();
+      alerts.postNext();
+      now = now.plusSeconds(5);
+    }
+  }
+}
