@@ -6,6 +6,7 @@ import id.kabar.notification.oauth.OAuthClient;
 import id.kabar.notification.oauth.TokenUnavailable;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.settings.SslBundleSetting;
+import id.kabar.support.database.TransactionHeartbeat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,7 +203,7 @@ public class OrderServiceClient {
       request.contentType(MediaType.APPLICATION_JSON).body(body);
     }
     try {
-      return read.apply(
+      RestClient.ResponseSpec result =
           request
               .headers(headers -> authenticate(headers, timeout))
               .retrieve()
@@ -210,7 +211,8 @@ public class OrderServiceClient {
                   status -> !status.is2xxSuccessful(),
                   (_, response) -> {
                     throw rejected(response);
-                  }));
+                  });
+      return TransactionHeartbeat.during(() -> read.apply(result));
     } catch (ResourceAccessException e) {
       throw new OrderServiceException(
           0,

@@ -29,6 +29,11 @@ class AttentionOutcomes {
   private static final int BATCH = 500;
   private static final String NOTE = SqlFile.read(AttentionOutcomes.class, "note-attention.sql");
   private static final String TAKE = SqlFile.read(AttentionOutcomes.class, "take-attention.sql");
+  private static final String REQUEUE =
+      """
+      insert into attention_outcome (event_id) select unnest(cast(:events as uuid[])) order by 1
+      on conflict (event_id) do update set post_at = now()
+      """;
   private static final String LIMIT_BACKLOG =
       "delete from attention_outcome where reason is null and post_at < now() - interval '30 days'";
 
@@ -36,7 +41,7 @@ class AttentionOutcomes {
   record Attention(UUID eventId, @Nullable String reason) {}
 
   private final QueueStatements statements;
-  private final TransactionTemplate transaction;
+  private final LockedBatch locked;
   private final OrderServiceClient orders;
   private final DeadLetterRules rules;
   private final FinishedEmails finished;
@@ -50,7 +55,7 @@ class AttentionOutcomes {
       DeadLetterRules rules,
       FinishedEmails finished) {
     this.statements = statements;
-    this.transaction = transaction;
+    this.locked = new LockedBatch(transaction, statements, REQUEUE);
     this.orders = orders;
     this.rules = rules;
     this.finished = finished;
@@ -67,7 +72,7 @@ class AttentionOutcomes {
       if (statements.update(NOTE, rules.parameters()) > 0) {
         finished.post(); // first, or a discarded email's row would briefly have no outcome
       }
-      while (transaction.execute(_ -> postBatch())) {}
+      while (locked.post(this::postBatch)) {}
       failing = false;
     } catch (OrderServiceException | DataAccessException | TransactionException e) {
       if (!failing) {
@@ -84,10 +89,11 @@ class AttentionOutcomes {
   }
 
   /** The batch stays locked during the request, so no instance overtakes it with a later one. */
-  private boolean postBatch() {
+  private boolean postBatch(List<UUID> events) {
     List<Attention> batch =
         statements.query(TAKE, Map.of("limit", BATCH), new DataClassRowMapper<>(Attention.class));
     if (!batch.isEmpty()) {
+      batch.forEach(each -> events.add(each.eventId()));
       orders.post(Map.of("attention", batch), Duration.ofSeconds(3), "/email-outcomes/attention");
     }
     return batch.size() == BATCH;

@@ -26,27 +26,29 @@ class FinishedEmails {
 
   private static final int BATCH = 500;
   private static final String TAKE = SqlFile.read(FinishedEmails.class, "take-finished-emails.sql");
+  private static final String REQUEUE =
+      "insert into finished_email (event_id) select unnest(cast(:events as uuid[]))";
   private static final String LIMIT_BACKLOG =
       "delete from finished_email where id < (select max(id) - 1000000 from finished_email)";
 
   record Outcome(UUID eventId, @Nullable String outcome) {}
 
   private final QueueStatements statements;
-  private final TransactionTemplate transaction;
+  private final LockedBatch locked;
   private final OrderServiceClient orders;
   private volatile boolean failing;
 
   FinishedEmails(
       QueueStatements statements, TransactionTemplate transaction, OrderServiceClient orders) {
     this.statements = statements;
-    this.transaction = transaction;
+    this.locked = new LockedBatch(transaction, statements, REQUEUE);
     this.orders = orders;
   }
 
   @Scheduled(fixedDelay = 1_000)
   void post() {
     try {
-      while (transaction.execute(_ -> postBatch())) {}
+      while (locked.post(this::postBatch)) {}
     } catch (OrderServiceException e) {
       if (!failing) {
         log.warn(
@@ -61,11 +63,12 @@ class FinishedEmails {
   }
 
   /** The batch stays locked during the request, so no instance overtakes it with a later one. */
-  private boolean postBatch() {
+  private boolean postBatch(List<UUID> events) {
     List<Outcome> batch =
         statements.query(TAKE, Map.of("limit", BATCH), new DataClassRowMapper<>(Outcome.class));
     List<Outcome> known = batch.stream().filter(each -> each.outcome() != null).toList();
     if (!known.isEmpty() && orders.isConfigured()) {
+      known.forEach(each -> events.add(each.eventId()));
       orders.post(Map.of("outcomes", known), Duration.ofSeconds(3), "/email-outcomes");
       failing = false;
     }

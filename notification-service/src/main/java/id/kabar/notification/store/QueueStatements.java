@@ -1,5 +1,6 @@
 package id.kabar.notification.store;
 
+import id.kabar.support.database.SessionTimeouts;
 import java.sql.ResultSet;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,10 @@ public class QueueStatements {
              set_config('enable_bitmapscan', 'off', true),
              set_config('jit', 'off', true),
              set_config('plan_cache_mode', 'force_generic_plan', true),
+             set_config('tcp_user_timeout', 'SILENCE', true), -- behind a pooler, the session has none
              set_config('statement_timeout', '10s', true);
-      """;
+      """
+          .replace("SILENCE", SessionTimeouts.SILENCE_SECONDS + "s");
 
   private final NamedParameterJdbcTemplate jdbc;
 

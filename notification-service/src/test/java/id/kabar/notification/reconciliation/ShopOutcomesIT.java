@@ -10,6 +10,10 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import id.kabar.notification.deadletter.DeadLetterRules;
@@ -84,6 +88,61 @@ class ShopOutcomesIT {
             finished);
     restored =
         new RestoredOutcomes(store.statements, transaction, GivenClient.orders(client), client);
+  }
+
+  @Test
+  void outcomeIsPostedAgainAfterALatePostOfALostTransaction() {
+    send(email);
+
+    new FinishedEmails(
+            store.statements,
+            store.component(TransactionTemplate.class),
+            overtakenBy("delete from finished_email"))
+        .post();
+
+    assertThat(posted()).isEqualTo(Map.of(id(email), "sent"));
+  }
+
+  @Test
+  void attentionIsPostedAgainAfterALatePostOfALostTransaction() {
+    store.enqueue(email);
+    store.deadLetter(store.claimOnly(email), Cause.REJECTED);
+
+    new AttentionOutcomes(
+            store.statements,
+            store.component(TransactionTemplate.class),
+            overtakenBy("delete from attention_outcome; delete from dead_letter"),
+            store.component(DeadLetterRules.class),
+            finished)
+        .post();
+    attention.post();
+
+    assertThat(orders.findAll(postRequestedFor(urlEqualTo(ATTENTION))))
+        .singleElement()
+        .satisfies(
+            it ->
+                assertThat(it.getBodyAsString())
+                    .contains(id(email).toString())
+                    .doesNotContain("REJECTED"));
+  }
+
+  @Test
+  void slowRequestKeepsItsTransaction() {
+    orders.stubFor(post("/slow").willReturn(noContent().withFixedDelay(3_500)));
+    OrderServiceClient client = GivenClient.with(Map.of("orders.url", orders.baseUrl()));
+
+    store
+        .component(TransactionTemplate.class)
+        .executeWithoutResult(
+            _ -> {
+              store.statements.update(
+                  "insert into finished_email (event_id) values (gen_random_uuid())", Map.of());
+              store.statements.update(
+                  "set local idle_in_transaction_session_timeout = '3s'", Map.of());
+              client.post(Map.of(), Duration.ofMinutes(1), "/slow");
+            });
+
+    assertThat(store.texts("select event_id from finished_email")).hasSize(1);
   }
 
   @Test
@@ -703,6 +762,23 @@ class ShopOutcomesIT {
 
   private static void rewind() {
     store.checkpoints.recordRewind(store.checkpoints.read(), 0, false, Duration.ofMinutes(1));
+  }
+
+  /** During its post, PostgreSQL ends the transaction, and another instance takes the batch. */
+  private static OrderServiceClient overtakenBy(String otherInstance) {
+    OrderServiceClient client = mock();
+    when(client.isConfigured()).thenReturn(true);
+    doAnswer(
+            _ -> {
+              database.execute(
+                  "select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = current_database() and state = 'idle in transaction'");
+              database.execute(otherInstance);
+              store.connection.resetConnection(); // as a pool would
+              return null;
+            })
+        .when(client)
+        .post(any(), any(), any());
+    return client;
   }
 
   private static void table(String field) {

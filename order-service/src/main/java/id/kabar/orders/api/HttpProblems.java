@@ -157,7 +157,7 @@ class HttpProblems extends ResponseEntityExceptionHandler {
         || (cause instanceof SQLException sql
             && (sql.getSQLState() == null
                 ? CLOSED_BY_THE_POOL.equals(sql.getMessage())
-                : sql.getSQLState().matches("08...|57...|53...")));
+                : sql.getSQLState().matches("08...|57...|53...|25P03")));
   }
 
   private static Stream<Throwable> causes(Throwable failure) {

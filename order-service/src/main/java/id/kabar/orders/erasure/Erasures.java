@@ -11,6 +11,8 @@ import id.kabar.orders.recovery.ChangeType;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.support.database.LongRunningDataSource;
+import id.kabar.support.database.SessionTimeouts;
+import id.kabar.support.database.TransactionHeartbeat;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -41,6 +43,7 @@ class Erasures implements ChangeType {
   static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
   private final RecoveryState recovery;
+  private final DataSource longRunning;
   private final JdbcClient jdbc;
   private final FormerAddresses former;
   private final RejectedReports rejected;
@@ -49,7 +52,7 @@ class Erasures implements ChangeType {
   Erasures(DataSource connections, RejectedReports rejected, RecoveryState recovery) {
     this.rejected = rejected;
     this.recovery = recovery;
-    DataSource longRunning = new LongRunningDataSource(connections);
+    this.longRunning = new LongRunningDataSource(connections);
     this.jdbc = JdbcClient.create(longRunning);
     this.former = new FormerAddresses(jdbc);
     this.transaction = new TransactionTemplate(new JdbcTransactionManager(longRunning));
@@ -117,6 +120,10 @@ class Erasures implements ChangeType {
 
   @Override
   public void repeat(String payload) {
+    TransactionHeartbeat.during(() -> eraseAgain(payload));
+  }
+
+  private Erased eraseAgain(String payload) {
     Request request =
         jdbc.sql(ErasureSql.BEGIN_REPEAT).param(payload).query(Erasures::repeated).single();
     // A lost order may have been reported again already, with an address that it had before.
@@ -129,8 +136,9 @@ class Erasures implements ChangeType {
         jdbc.sql(ErasureSql.LIST_ORDER).params(it.orderNumber(), request.salt()).update();
       }
     }
-    erase(request);
+    Erased erased = erase(request);
     jdbc.sql(ErasureSql.FINISH_REPEAT).param("salt", request.salt()).update();
+    return erased;
   }
 
   /** The address is unknown if only a lost correction had it. */
@@ -189,6 +197,7 @@ class Erasures implements ChangeType {
   private Erased eraseOrdersAndEmails(
       Request request, int events, Matches seenBefore, OffsetDateTime begun, Kept kept) {
     EmailAddress customer = request.customer();
+    SessionTimeouts.applyToTransaction(longRunning);
     Matches found = find(request, ErasureSql.LOCKED);
     int emails = count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
     int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);

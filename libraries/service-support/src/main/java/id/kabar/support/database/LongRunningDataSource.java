@@ -9,7 +9,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * Connections without a timeout, for work on whole tables such as migrations and erasure. They are
- * opened outside the pool, so they do not get the session settings of its initialization SQL.
+ * opened outside the pool, so they do not get its {@link SessionTimeouts}.
  */
 public final class LongRunningDataSource extends DriverManagerDataSource {
 

@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** Applies {@link PreparedStatements} to each connection that the pool opens. */
+/** Applies {@link PreparedStatements} and {@link SessionTimeouts} to the pool's connections. */
 @AutoConfiguration
 public class PoolerAutoConfiguration {
 
@@ -18,8 +18,7 @@ public class PoolerAutoConfiguration {
     return new BeanPostProcessor() {
       @Override
       public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof HikariDataSource pool
-            && !pool.getDataSourceProperties().containsKey(PreparedStatements.THRESHOLD)) {
+        if (bean instanceof HikariDataSource pool) {
           pool.setDataSource(new DetectingDataSource(pool));
         }
         return bean;
@@ -29,6 +28,8 @@ public class PoolerAutoConfiguration {
 
   private static final class DetectingDataSource extends DelegatingDataSource {
 
+    private final boolean hasThreshold;
+
     DetectingDataSource(HikariDataSource pool) {
       super(
           new DriverDataSource(
@@ -37,6 +38,7 @@ public class PoolerAutoConfiguration {
               pool.getDataSourceProperties(),
               pool.getUsername(),
               pool.getPassword()));
+      hasThreshold = pool.getDataSourceProperties().containsKey(PreparedStatements.THRESHOLD);
     }
 
     @Override
@@ -49,10 +51,12 @@ public class PoolerAutoConfiguration {
       return adapted(super.getConnection(username, password));
     }
 
-    private static Connection adapted(Connection connection) throws SQLException {
+    private Connection adapted(Connection connection) throws SQLException {
       try {
-        PreparedStatements.disableBehindPooler(connection);
-        return connection;
+        if (!hasThreshold) {
+          PreparedStatements.disableBehindPooler(connection);
+        }
+        return SessionTimeouts.apply(connection, SessionTimeouts.SILENCE_SECONDS);
       } catch (SQLException e) {
         connection.close();
         throw e;

@@ -18,18 +18,17 @@ public final class PreparedStatements {
 
   /** Call it on a new connection. A {@code prepareThreshold} in the JDBC URL takes precedence. */
   public static void disableBehindPooler(Connection connection) throws SQLException {
-    if (connection.getMetaData().getURL().contains(THRESHOLD + "=")) {
-      return;
+    if (!connection.getMetaData().getURL().contains(THRESHOLD + "=") && !isDirect(connection)) {
+      connection.unwrap(PGConnection.class).setPrepareThreshold(0);
     }
-    PGConnection driver = connection.unwrap(PGConnection.class);
-    int threshold = driver.getPrepareThreshold();
-    driver.setPrepareThreshold(0);
+  }
+
+  /** A pooler has no session to name at login, so it reports a made-up process id. */
+  static boolean isDirect(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet session = statement.executeQuery("select pg_backend_pid()")) {
-      // A pooler has no session to name at login, so it reports a made-up process id.
-      if (session.next() && session.getInt(1) == driver.getBackendPID()) {
-        driver.setPrepareThreshold(threshold);
-      }
+      return session.next()
+          && session.getInt(1) == connection.unwrap(PGConnection.class).getBackendPID();
     }
   }
 }

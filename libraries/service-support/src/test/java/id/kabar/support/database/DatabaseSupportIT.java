@@ -11,6 +11,7 @@ import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +144,27 @@ class DatabaseSupportIT {
                   url, "spring.datasource.hikari.data-source-properties.prepareThreshold=5"))
           .isTrue();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"connectTimeout=5", "prepareThreshold=0"})
+  void poolHasTimeoutsAndMigrationsHaveNone(String driverProperty) {
+    String timeouts =
+        "select current_setting('idle_in_transaction_session_timeout') || ' ' || current_setting('statement_timeout')";
+    migratingService
+        .withPropertyValues(
+            "spring.datasource.hikari.data-source-properties.socketTimeout=15",
+            "spring.datasource.hikari.data-source-properties." + driverProperty)
+        .run(
+            context -> {
+              var pool = new JdbcTemplate(context.getBean(DataSource.class));
+              var migrations =
+                  new JdbcTemplate(
+                      context.getBean(Flyway.class).getConfiguration().getDataSource());
+
+              assertThat(pool.queryForObject(timeouts, String.class)).isEqualTo("30s 14s");
+              assertThat(migrations.queryForObject(timeouts, String.class)).isEqualTo("0 0");
+            });
   }
 
   @Test
