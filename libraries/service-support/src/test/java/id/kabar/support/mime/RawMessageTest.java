@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.sun.management.ThreadMXBean;
 import jakarta.mail.internet.InternetAddress;
+import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +48,8 @@ class RawMessageTest {
           =?UTF-8?Q?Passwort_vergessen??=                | Passwort vergessen?
           =?utf-16?b?/v8AYQ==?= =?utf-16?b?/v8AYg==?=    | ab
           =?iso-2022-jp?q?=1B$B-?= =?iso-2022-jp?q?!?=   | ①
+          =?utf-8?q?1+1_%41=5f?= =?utf-8?q?=4?=          | 1+1 %41_ =?utf-8?q?=4?=
+          =?utf8?q?=F0?==?utf8?q?=9F?==?utf8?q?=8D=B5?=  | 🍵
           =?utf-8*de?q?zwei Worte?=                      | zwei Worte
           =?iso-8859-1?q?5_=80?= =?latin1?q?=80?=        | 5 €€
           =?Shift_JIS?B?h0CHig==?=                       | ①㈱
@@ -56,6 +60,28 @@ class RawMessageTest {
           """)
   void readsEncodedWordsAsAMailClientDoes(String written, String read) {
     assertThat(RawMessage.decoded(written)).isEqualTo(read);
+  }
+
+  /** Allocation shows repeated work, whatever the machine's speed. */
+  @ParameterizedTest
+  @CsvSource({
+    "=?utf-8?q?=FF?=, \uFFFD",
+    "=?utf-8?q?=C3?=, \uFFFD",
+    "=?utf-8?b?77+9?=, \uFFFD",
+    "=?utf-8?q?=A9=C3?=, é",
+    "=?nope?q?a?=, =?nope?q?a?=",
+    "=?utf-8?q?a, =?utf-8?q?a"
+  })
+  void decodesALongHeaderWithBoundedWorkPerWord(String word, String read) {
+    int words = 20_000;
+    var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    RawMessage.decoded(word); // loads the charsets
+    long before = thread.getCurrentThreadAllocatedBytes();
+
+    String text = RawMessage.decoded(word.repeat(words));
+
+    assertThat((thread.getCurrentThreadAllocatedBytes() - before) / words).isLessThan(4000);
+    assertThat(text).contains(read.repeat(words - 1));
   }
 
   @Test
