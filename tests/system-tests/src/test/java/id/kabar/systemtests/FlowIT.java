@@ -2,6 +2,7 @@ package id.kabar.systemtests;
 
 import static id.kabar.systemtests.Kabar.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.faulttesting.history.Sources;
@@ -32,6 +33,10 @@ class FlowIT {
   private static final String SHORTEN_THE_WAIT =
       "update expected_event set status_at = status_at - interval '10 s' where status = 'UNPUBLISHED'";
 
+  private static final String LOSE_KEY =
+      "alter table kabar_outbox drop constraint kabar_outbox_pkey, alter id drop identity, alter id set default 0";
+  private static final String REPAIR = "examples/sql/repair-postgresql.sql";
+
   private record Outage(
       String name, Runnable begin, Runnable end, String cause, boolean hidesEmail) {}
 
@@ -45,6 +50,12 @@ class FlowIT {
                 shop.owner()
                     .execute("grant select, insert, update, delete on kabar_outbox to " + role),
             "lacks a privilege",
+            true),
+        new Outage(
+            "table-key",
+            () -> shop.owner().execute(LOSE_KEY),
+            () -> shop.owner().execute(contentOf(Script.CHECKOUT.resolve(REPAIR).toFile())),
+            "lost its primary key.*repair-postgresql.sql",
             true),
         new Outage(
             "order-service",
@@ -86,7 +97,7 @@ class FlowIT {
 
   @Test
   void anUnreadableTableIsShownUntilItIsFixed(Kabar kabar) throws Exception {
-    check(kabar, "flow_table", "table"::equals);
+    check(kabar, "flow_table", name -> name.startsWith("table"));
   }
 
   @Test

@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 /** All that differs between the supported databases. */
 enum Dialect {
   POSTGRESQL(
-      "begin-postgresql.sql",
+      "postgresql.sql",
       "clock_timestamp()",
       "cast(floor(extract(epoch from $1) * 1000) as bigint)",
       "convert_to($1, 'SQL_ASCII')",
@@ -35,7 +35,7 @@ enum Dialect {
 
   /** MySQL 8 and MariaDB. */
   MYSQL(
-      "begin-mysql.sql",
+      "mysql.sql",
       "utc_timestamp(6)",
       "(timestampdiff(microsecond, '1970-01-01', $1) div 1000)",
       "cast(convert($1 using utf8mb4) as binary)",
@@ -48,6 +48,7 @@ enum Dialect {
           "initSql", "do 1", // MariaDB accepts an expired password until the first statement
           "allowPublicKeyRetrieval", "true")); // for MySQL's default authentication without TLS
 
+  final String keyQuery;
   private final String begin;
   private final String now;
   private final String epochMillis;
@@ -58,19 +59,24 @@ enum Dialect {
   private final Map<String, String> driverDefaults;
 
   Dialect(
-      String beginFile,
+      String fileSuffix,
       String now,
       String epochMillis,
       String ascii,
       String utf8,
       Map<String, String> driverDefaults) {
-    this.begin =
-        SqlFile.read(Dialect.class, beginFile).replaceAll("--.*\\R", ""); // sent with every poll
+    this.begin = compact("begin-" + fileSuffix);
+    this.keyQuery = compact("key-" + fileSuffix);
     this.now = now;
     this.epochMillis = epochMillis;
     this.ascii = ascii;
     this.utf8 = utf8;
     this.driverDefaults = driverDefaults;
+  }
+
+  /** These statements are also sent to an idle shop. */
+  private static String compact(String file) {
+    return SqlFile.read(Dialect.class, file).replaceAll("(?m)--.*\\R|^ +", "");
   }
 
   static Dialect of(String url) {

@@ -40,6 +40,10 @@ public record Fault(Kind kind, String detail) {
         "",
         "Row-level security hides the rows of kabar_outbox from Kabar's role, which needs a policy",
         "Run that statement as the table's owner, and exempt the role from restrictive policies."),
+    KEY_LOST(
+        "",
+        "kabar_outbox has lost its primary key or its numbering, as after a move of the shop's database",
+        "As the table's owner, run repair-mysql.sql or repair-postgresql.sql from examples/sql; another repair can lose or repeat emails. See docs/operations/lost-key.md."),
     READ_ONLY(
         "25006|1290|1792|1836",
         "The shop's database is read-only",

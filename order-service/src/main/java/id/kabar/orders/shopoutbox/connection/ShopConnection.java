@@ -11,8 +11,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.PreparedStatementCreator;
+import org.springframework.jdbc.core.PreparedStatementSetter;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -25,10 +30,12 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 public final class ShopConnection implements AutoCloseable {
 
   private static final int IDS_PER_STATEMENT = 1000;
-  private static final Duration POLICY_CHECK_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration TABLE_CHECK_INTERVAL = Duration.ofSeconds(10);
 
   /** Only a new connection notices a changed address, password or certificate. */
   private static final Duration MAX_REUSE = Duration.ofMinutes(1);
+
+  private record Start(long millis, boolean unnumbered) {}
 
   private final Dialect dialect;
   private final String dueCheck;
@@ -36,14 +43,22 @@ public final class ShopConnection implements AutoCloseable {
   private final SingleConnectionDataSource source;
   private final NamedParameterJdbcTemplate jdbc;
   private final long openedAt = System.nanoTime();
-  private long nextPolicyCheck = openedAt;
+  private long nextTableCheck = openedAt;
 
   public ShopConnection(ShopOutboxSettings settings) {
     dialect = Dialect.of(settings.url());
     dueCheck = dialect.asTransaction(ShopOutboxSql.IS_ANY_DUE);
     connection = HandshakeLimit.of(settings).connect(settings);
     source = new SingleConnectionDataSource(connection, true);
-    jdbc = new NamedParameterJdbcTemplate(source);
+    jdbc =
+        new NamedParameterJdbcTemplate(
+            new JdbcTemplate(source) {
+              @Override
+              protected int update(
+                  PreparedStatementCreator statement, @Nullable PreparedStatementSetter values) {
+                return TableKey.requireAtMost(1, super.update(statement, values));
+              }
+            });
   }
 
   /** Runs the work, which receives the database's time in epoch milliseconds. */
@@ -51,8 +66,9 @@ public final class ShopConnection implements AutoCloseable {
     run(() -> connection.setAutoCommit(false));
     try {
       dialect.begin().forEach(jdbc.getJdbcOperations()::execute);
-      checkPolicies();
-      T result = work.apply(sql(ShopOutboxSql.TIME).query(Long.class).single());
+      Start start = sql(ShopOutboxSql.START).query(Start.class).single();
+      checkTable(start.unnumbered());
+      T result = work.apply(start.millis());
       run(connection::commit);
       return result;
     } catch (RuntimeException failure) {
@@ -85,12 +101,17 @@ public final class ShopConnection implements AutoCloseable {
     return ids(sql(ShopOutboxSql.DUE).param("now", until).param("limit", limit));
   }
 
-  /** No caller may take hidden rows for an empty table. */
-  private void checkPolicies() {
-    if (System.nanoTime() - nextPolicyCheck >= 0) {
+  /** No caller may take hidden rows for an empty table, or several rows for one. */
+  private void checkTable(boolean hasRowWithoutId) {
+    if (hasRowWithoutId || System.nanoTime() - nextTableCheck >= 0) {
       access().requireVisibleRows();
-      nextPolicyCheck = System.nanoTime() + POLICY_CHECK_INTERVAL.toNanos();
+      key().requireOwnIds(this, hasRowWithoutId);
+      nextTableCheck = System.nanoTime() + TABLE_CHECK_INTERVAL.toNanos();
     }
+  }
+
+  public TableKey key() {
+    return sql(dialect.keyQuery).query(TableKey.class).single();
   }
 
   public TableAccess access() {
@@ -117,15 +138,21 @@ public final class ShopConnection implements AutoCloseable {
     }
   }
 
+  /** An update may change at most one row. */
   public JdbcClient.StatementSpec sql(String statement) {
     return JdbcClient.create(jdbc).sql(dialect.expand(statement));
   }
 
   /** Runs a statement for each set of parameters, in one JDBC batch. */
   public int[] batch(String statement, List<? extends SqlParameterSource> parameters) {
-    return jdbc.batchUpdate(
-        dialect.expand(statement),
-        dialect.merge(statement, parameters).toArray(SqlParameterSource[]::new));
+    var merged = dialect.merge(statement, parameters).toArray(SqlParameterSource[]::new);
+    int[] changed = jdbc.batchUpdate(dialect.expand(statement), merged);
+    for (int i = 0; i < changed.length; i++) {
+      long ids =
+          merged[i].getValue("id") instanceof Long[] all ? Stream.of(all).distinct().count() : 1;
+      TableKey.requireAtMost(ids, changed[i]);
+    }
+    return changed;
   }
 
   /** Locks the rows that no other transaction holds, and returns their ids. */

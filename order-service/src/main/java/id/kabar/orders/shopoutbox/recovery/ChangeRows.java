@@ -82,6 +82,7 @@ public class ChangeRows {
   }
 
   private int insert(ShopConnection shop, long now) {
+    shop.key().requireIntact();
     var changes = kabar.sql(ChangeRowSql.TAKE_UNWRITTEN).param(now).query(Change.class).list();
     for (Change it : changes) {
       boolean kept =

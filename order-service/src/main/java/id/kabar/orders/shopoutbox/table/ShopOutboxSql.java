@@ -18,7 +18,15 @@ import id.kabar.orders.recovery.RowOutcomeSql;
  */
 public final class ShopOutboxSql {
 
-  public static final String TIME = "select EPOCH_MS[NOW]";
+  /** Starts each transaction. One condition with "or" would not use the primary key. */
+  public static final String START =
+      """
+      select EPOCH_MS[NOW] as millis,
+             exists (select 1 from kabar_outbox where id = 0) or exists (select 1 from kabar_outbox where id is null) as unnumbered
+      """;
+
+  public static final String IS_ANY_ID_SHARED =
+      "select count(*) > count(distinct id) from kabar_outbox where id in (select id from kabar_outbox where status = 'waiting')";
 
   /** Matches no row, but needs every column, the privileges and a writable database. */
   public static final String PROBE =

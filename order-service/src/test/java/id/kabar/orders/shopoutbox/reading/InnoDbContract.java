@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract on a server whose time zone and character set differ from Kabar's. */
-abstract class InnoDbContract extends ShopOutboxContract {
+abstract class InnoDbContract extends LostKeyContract {
 
   static final String TLS_VERSION = "show session status like 'Ssl_version'";
 

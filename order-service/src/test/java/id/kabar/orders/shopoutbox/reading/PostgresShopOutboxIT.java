@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The contract on a PostgreSQL database in LATIN1, and what only PostgreSQL has. */
 @Tag("slow")
 @Tag("sql")
-class PostgresShopOutboxIT extends ShopOutboxContract {
+class PostgresShopOutboxIT extends LostKeyContract {
 
   private static final String ROLE = "shop_outbox_reader";
 

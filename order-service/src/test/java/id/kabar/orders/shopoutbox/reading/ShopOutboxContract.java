@@ -102,14 +102,14 @@ public abstract class ShopOutboxContract {
   private static final String SHIPMENT = "{\"orderNumber\": \"#\", \"reference\": \"S\"}";
   private static final String ORDER_EMAIL =
       "{\"kind\": \"notice\", \"key\": \"#\", \"orderNumber\": \"#\"}";
-  private static final String STANDALONE_EMAIL =
+  static final String STANDALONE_EMAIL =
       "{\"kind\": \"notice\", \"key\": \"#\", \"to\": \"stock@example.com\"}";
   private static final Duration MAX_WAIT = Duration.ofHours(1);
 
   @Autowired Shop api;
   @Autowired private Reports realReports;
   @Autowired private RecoveryState recovery;
-  @Autowired private ChangeRows changes;
+  @Autowired ChangeRows changes;
 
   /** The shop's own view of its database, and the view of Kabar's role. */
   Database shop;
@@ -123,9 +123,9 @@ public abstract class ShopOutboxContract {
   private volatile Function<Long, @Nullable Outcome> interceptor = _ -> null;
   private volatile Consumer<Long> beforeDismissal = _ -> {};
   private Reports reports;
-  private ShopOutboxReader reader;
-  private ShopConnection connection;
-  private ShopOutbox outbox;
+  ShopOutboxReader reader;
+  ShopConnection connection;
+  ShopOutbox outbox;
   private String prefix;
 
   abstract String script();
@@ -382,16 +382,16 @@ public abstract class ShopOutboxContract {
     outcomes.write();
   }
 
-  private RowOutcomes outcomes(Database database) {
+  RowOutcomes outcomes(Database database) {
     return new RowOutcomes(outbox(database), JdbcClient.create(api.sql()), settings(database));
   }
 
-  private static void finish(RowOutcomes outcomes, String event, String outcome) {
+  static void finish(RowOutcomes outcomes, String event, String outcome) {
     outcomes.add(List.of(new EmailOutcome(event, outcome)));
     outcomes.write();
   }
 
-  private String eventId(String order, String type) {
+  String eventId(String order, String type) {
     return api.sql()
         .queryForObject(
             "select id::text from outbox_event where payload ->> 'orderNumber' = ? and event_type = ?",
@@ -1550,6 +1550,7 @@ public abstract class ShopOutboxContract {
     acceptWithoutApplying();
     shop.execute(series(10_000, "(status, due_ms)", "'done', 4000000000000"));
     insert("payment", "A", PAID);
+    connection.inTransaction(now -> now); // checks the key, and MySQL counts its catalog's rows
     long before = rowsRead(connection);
     reader.poll(connection);
     reader.poll(connection);
@@ -2050,7 +2051,7 @@ public abstract class ShopOutboxContract {
   }
 
   /** Polls until no row is due, and returns the statuses. */
-  private List<String> drain() {
+  List<String> drain() {
     for (int polls = 0; reader.poll(connection).isZero(); polls++) {
       assertThat(polls).as("polls").isLessThan(100);
     }
@@ -2121,11 +2122,11 @@ public abstract class ShopOutboxContract {
         .size();
   }
 
-  private static String correctionTo(String name) {
+  static String correctionTo(String name) {
     return "{\"orderNumber\": \"#\", \"customerEmail\": \"" + name + "@example.com\"}";
   }
 
-  private List<String> recipients(String order) {
+  List<String> recipients(String order) {
     return events(order).stream()
         .map(event -> event.replaceAll(".*\"customerEmail\":\"(\\w+)@.*", "$1"))
         .toList();
