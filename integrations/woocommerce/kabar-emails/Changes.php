@@ -11,6 +11,9 @@ final class Changes
 {
     public const UNFINISHED = "state in ('saving', 'refunding', 'stored')";
 
+    /** Once the table has lost its key, new rows have the id 0. */
+    public const BY_AGE = 'id = 0, id, created_at, occurrence';
+
     /** Seconds. After a crash, PDF Invoices & Packing Slips attaches no invoice until its lock of 5 minutes expires. */
     private const SWEEP_DELAY = 360;
 
@@ -30,7 +33,8 @@ final class Changes
         if ($locked) {
             $this->resolveInterruptedSave($change->orderId);
         }
-        $counts = fn (Change $it): bool => !$it->refundId && !in_array($it->id, array_column($change->replaced, 'id'));
+        $replaced = array_map(fn (Change $it): array => [$it->id, $it->occurrence], $change->replaced);
+        $counts = fn (Change $it): bool => !$it->refundId && !in_array([$it->id, $it->occurrence], $replaced, true);
         $earlier = array_reverse(array_filter($this->of($change->orderId), $counts));
         $change->overtaken = $change->replaced[0]->overtaken ?? $this->storedStatus($change->orderId) !== $change->from;
         $last = $earlier[0] ?? null;
@@ -69,14 +73,18 @@ final class Changes
         $change->pending = $pending;
         $keepsState = in_array($change->state, ['paused', 'erased'], true) && ($pending || $change->lateJobs);
         $change->state = $keepsState ? $change->state : ($pending ? $state : 'done');
+        // The id alone is not enough in a table that has lost its key.
         $this->db->execute(
             "update {prefix}kabar_changes set state = %s, pending = %s, late_jobs = nullif(%s, 'null'),
-                due_at = unix_timestamp() + %d where id = %d",
+                due_at = unix_timestamp() + %d where id = %d and order_id = %d and refund_id = %d and occurrence = %d",
             $change->state,
             json_encode($pending, JSON_THROW_ON_ERROR),
             json_encode($change->lateJobs, JSON_THROW_ON_ERROR),
             self::SWEEP_DELAY,
             $change->id,
+            $change->orderId,
+            $change->refundId,
+            $change->occurrence,
         );
     }
 
@@ -148,7 +156,8 @@ final class Changes
     public function tokenOfNewOrder(Change $writer): string
     {
         $causes = "order_id = %d and (id = %d or to_status in ('on-hold', 'processing', 'completed'))";
-        return $this->where("$causes order by id limit 1", $writer->orderId, $writer->id)[0]->token ?? '';
+        $first = 'order by ' . self::BY_AGE . ' limit 1';
+        return $this->where("$causes $first", $writer->orderId, $writer->id)[0]->token ?? '';
     }
 
     /** Each change has a copy of its token, so only requests that are still running need this table. */
@@ -169,7 +178,7 @@ final class Changes
     /** @return list<Change> oldest first */
     public function of(int $orderId): array
     {
-        return $this->where('order_id = %d order by id', $orderId);
+        return $this->where('order_id = %d order by ' . self::BY_AGE, $orderId);
     }
 
     /** @return list<int> the orders with a change that should have finished by now */
@@ -190,7 +199,7 @@ final class Changes
         $expire = "update {prefix}kabar_changes set state = 'expired'
             where $due and created_at < unix_timestamp() - %d";
         $this->db->execute($expire, $orderId, self::MAX_AGE_DAYS * DAY_IN_SECONDS);
-        $changes = $this->where("$due order by id", $orderId);
+        $changes = $this->where("$due order by " . self::BY_AGE, $orderId);
         $postpone = "update {prefix}kabar_changes set due_at = unix_timestamp() + %d where $due";
         $this->db->execute($postpone, self::SWEEP_DELAY, $orderId);
         return $changes;

@@ -15,9 +15,11 @@ final class Choices
     public function propose(string $name, string $choice): ?string
     {
         $insert = 'insert ignore into {prefix}kabar_choices (name, choice) values (%s, %s)';
+        $select = 'select choice from {prefix}kabar_choices where name = %s';
+        $read = fn (string $lock = ''): ?string => $this->db->select("$select $lock", $name)[0]->choice ?? null;
+        // The first read is for a table that has lost its key.
         // A locking read also sees the winner from inside another plugin's transaction.
-        $select = 'select choice from {prefix}kabar_choices where name = %s lock in share mode';
         return $this->db->attempt(fn (): ?string
-            => $this->db->execute($insert, $name, $choice) ? null : $this->db->select($select, $name)[0]->choice);
+            => $read() ?? ($this->db->execute($insert, $name, $choice) ? null : $read('lock in share mode')));
     }
 }

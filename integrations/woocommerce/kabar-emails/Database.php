@@ -19,6 +19,18 @@ final class Database
         return (bool) $this->select("show columns from $table like %s", $column);
     }
 
+    /** Moving a site can drop a table's keys and AUTO_INCREMENT. Each new row then has the id 0. */
+    public function hasLostItsKey(string $table): bool
+    {
+        $columns = $this->select("show columns from $table where `Key` = 'PRI' or Field = 'id'");
+        $columns = array_column($columns, null, 'Field');
+        unset($columns['my_row_id']); // MySQL's invisible substitute for a key
+        $intact = isset($columns['id'])
+            ? in_array($columns['id']->Key, ['PRI', 'UNI'], true) && $columns['id']->Extra === 'auto_increment'
+            : (bool) $columns;
+        return !$intact && !isset($this->select("show create table $table")[0]->View); // a view shows no keys
+    }
+
     /** @return int the number of affected rows */
     public function execute(string $sql, int|string ...$values): int
     {

@@ -83,7 +83,11 @@ final class Emails
             wp_check_invalid_utf8($reason, true),
             $row,
             (int) ($row > 0),
-            $row ? 'waiting' : (isset(self::STORED_AS[$state]) ? $state : ''),
+            match (true) {
+                $state === 'kabar' => $row ? 'waiting' : 'unknown',
+                isset(self::STORED_AS[$state]) => $state,
+                default => '',
+            },
         ));
     }
 

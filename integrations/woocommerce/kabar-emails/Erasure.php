@@ -73,30 +73,34 @@ final class Erasure
         $orders = array_map(intval(...), wc_get_orders(['customer' => $customer, 'limit' => -1, 'return' => 'ids']));
         $removed = array_sum(array_map($this->changes->erase(...), $orders));
         $records = '(lower(recipient) = binary lower(%s) or order_id in (' . implode(', ', [-1, ...$orders]) . '))';
+        // In a table that has lost its key, the rows of other customers have the same id.
+        $delete = "delete from kabar_outbox where id = %d and status = 'waiting' and sha2(payload, 256) = %s";
         // A copy may share the live shop's outbox.
-        foreach ($this->site->isCopy() ? [] : $this->waitingRows($records, $address) as $id) {
-            if ($this->db->execute("delete from kabar_outbox where id = %d and status = 'waiting'", $id)) {
+        foreach ($this->site->isCopy() ? [] : $this->waitingRows($records, $address) as $row) {
+            if ($this->db->execute($delete, $row->id, (string) $row->digest)) {
                 $this->db->execute("update {prefix}kabar_emails set delivery = 'erased', has_row = false, unseen = false
-                    where outbox_id = %d and (has_row or delivery = 'unknown')", $id);
+                    where outbox_id = %d and (has_row or delivery = 'unknown')", $row->id);
                 $removed++;
             }
         }
         return $removed + $this->removeRecipients($records, $address);
     }
 
-    /** @return list<string> their ids. A crash can leave a row without a record, so this also reads the payloads. */
+    /** @return list<object> A crash can leave a row without a record, so this also reads the payloads. */
     private function waitingRows(string $records, string $address): array
     {
         $field = fn (string $name): string => "lower(json_unquote(json_extract(payload, '$.$name')))";
-        return array_column($this->db->select(
-            'select o.id from ' . Emails::WITH_ROWS . " where o.status = 'waiting' and $records
-                union select id from kabar_outbox where status = 'waiting' and case when json_valid(payload) then
+        return $this->db->select(
+            'select o.id, sha2(o.payload, 256) as digest from ' . Emails::WITH_ROWS . "
+                where o.status = 'waiting' and $records
+                union select id, sha2(payload, 256)
+                from kabar_outbox where status = 'waiting' and case when json_valid(payload) then
                     substring_index({$field('key')}, '/', 1) = %s and %s in ({$field('to')}, {$field('customerEmail')})
                 end",
             $address,
             $this->site->id(),
             strtolower($address),
-        ), 'id');
+        );
     }
 
     private function removeRecipients(string $condition, int|string $value): int

@@ -109,10 +109,13 @@ final class Handover
             $reason = $failure->getMessage();
         }
         // An earlier attempt may have left a row. If an older version made it, there is no choice to show that.
-        if (!$row && ($earlier === '' || doing_action(Sweep::HOOK))) {
+        if ($row === null && ($earlier === '' || doing_action(Sweep::HOOK))) {
             $row = $this->outbox->find($rowKey, $order->get_id());
         }
-        if ($row) {
+        if ($row === 0 && $this->outbox->withdraw($rowKey)) {
+            [$row, $reason] = [null, Problem::lostKey()];
+        }
+        if ($row !== null) {
             $record('kabar', row: $row);
             return 'kabar';
         }

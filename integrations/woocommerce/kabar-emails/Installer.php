@@ -51,6 +51,7 @@ final class Installer
         $this->db->lock(Database::SITE_LOCK, 15);
         $installed = $this->db->attempt(function () use ($wasIdle): bool {
             $this->schema->install();
+            $wasIdle && $this->db->attempt($this->schema->repair(...));
             $this->site->isInstalled() || $this->references->keepThoseOfInterruptedOrders();
             $wasIdle && $this->changes->pauseDeferred();
             $this->site->markInstalled();

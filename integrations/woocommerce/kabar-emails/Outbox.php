@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace KabarEmails;
 
+use DomainException;
 use LengthException;
 use WC_Order;
 
@@ -17,9 +18,12 @@ final class Outbox
     ) {
     }
 
-    /** @return int the row's id */
+    /** @return int the row's id; 0 if the table has lost its key during this call */
     public function insert(string $key, string $name, string $to, Message $message, ?WC_Order $order = null): int
     {
+        if ($this->db->hasLostItsKey('kabar_outbox')) {
+            throw new DomainException(esc_html(Problem::lostKey()));
+        }
         // WooCommerce's test email invents an order without an id, whose number a real one may have.
         $fields = ['kind' => "wc-$name", 'to' => $to] + ($order?->get_id() ? $this->fieldsOf($order, $to) : []);
         $fields += ['key' => "{$this->site->id()}/$key", 'message' => ['mime' => base64_encode($message->mime())]];
@@ -40,9 +44,22 @@ final class Outbox
             "select id from kabar_outbox where created_at >= (select timestampadd(second, min(created_at), '1970-01-01')
                 from {prefix}kabar_changes where order_id = %d) and instr(left(payload, 4096), %s) limit 1",
             $orderId,
-            "\"key\":\"{$this->site->id()}/$key\"",
+            $this->keyField($key),
         ));
         return $rows ? (int) $rows[0]->id : null;
+    }
+
+    /** Deletes a row with the id 0. Returns false if Kabar 0.7.0 or older has taken it, and so may send it. */
+    public function withdraw(string $key): bool
+    {
+        $delete = "delete from kabar_outbox where id = 0 and status = 'waiting' and warnings is null
+            and instr(left(payload, 4096), %s)";
+        return (bool) $this->db->attempt(fn (): int => $this->db->execute($delete, $this->keyField($key)));
+    }
+
+    private function keyField(string $key): string
+    {
+        return "\"key\":\"{$this->site->id()}/$key\"";
     }
 
     /** @return array<string, string> */

@@ -29,9 +29,14 @@ final class Problem
         return __('If WordPress sends new emails, those that wait for Kabar will arrive after them.', 'kabar-emails');
     }
 
+    public static function lostKey(): string
+    {
+        return __('The table kabar_outbox has lost its primary key or AUTO_INCREMENT.', 'kabar-emails');
+    }
+
     public function isOutage(): bool
     {
-        return in_array($this->code, ['waiting', 'stalled', 'outdated'], true);
+        return in_array($this->code, ['waiting', 'stalled', 'outdated', 'keyless'], true);
     }
 
     /** Whether the current user can act on it. */
@@ -99,6 +104,16 @@ final class Problem
                 __("The plugin's tables cannot be read.", 'kabar-emails'),
                 __('WordPress sends the emails that cannot be handed to Kabar.', 'kabar-emails'),
                 __('If a table is missing, deactivate and activate the plugin.', 'kabar-emails'),
+            ],
+            'keyless' => [
+                self::lostKey(),
+                __('Moving a site can cause that. WordPress sends new emails until it is repaired.', 'kabar-emails'),
+                __('Ask the person who runs Kabar to run its script examples/sql/repair-mysql.sql.', 'kabar-emails'),
+                __('Another repair can send emails twice.', 'kabar-emails'),
+            ],
+            'damaged' => [
+                __("Some of the plugin's tables have lost their primary key or AUTO_INCREMENT.", 'kabar-emails'),
+                __('An administrator must deactivate and activate the plugin, which repairs them:', 'kabar-emails'),
             ],
             'old' => [__('This plugin is idle until you deactivate the older plugin "Kabar".', 'kabar-emails')],
             'copy' => [

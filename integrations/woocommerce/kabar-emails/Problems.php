@@ -78,7 +78,10 @@ final class Problems
             $sql = "select distinct order_id from {prefix}kabar_changes where $condition order by 1 limit $limit";
             $orders[$code] = array_column($this->db->select($sql), 'order_id');
         }
-        $problems = [];
+        $problems = $this->db->hasLostItsKey('kabar_outbox') ? [new Problem('keyless')] : [];
+        if ($damaged = (new Schema($this->db))->damaged()) {
+            $problems[] = new Problem('damaged', implode(', ', $damaged));
+        }
         if ($outage = $this->flow->outage(Emails::LATE_SECONDS)) {
             $offersBypass = !$this->flow->fallbackReason();
             $problems[] = new Problem($outage[0], orders: $orders['delayed'], offersBypass: $offersBypass);

@@ -97,7 +97,7 @@ final class Recorder
                 $this->changes->addStatusChange($change, $locked);
                 $this->open[spl_object_id($change)] = $this->latest[$order] = $change;
             } finally {
-                $change->id || $this->db->unlock($change->orderId);
+                $this->isOpen($change) || $this->db->unlock($change->orderId);
             }
         }
         return $change;

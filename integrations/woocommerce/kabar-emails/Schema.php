@@ -23,7 +23,39 @@ final class Schema
     {
         $script = file_get_contents(__DIR__ . '/mysql.sql');
         $this->db->execute('create table if not exists ' . explode('create table ', $script)[1]);
-        $this->db->execute("create table if not exists {prefix}kabar_changes (
+        $this->createTables('{prefix}');
+    }
+
+    /** @return list<string> this site's tables that have lost their keys, without the prefix */
+    public function damaged(): array
+    {
+        $isDamaged = fn (string $table): bool => $this->db->hasLostItsKey("{prefix}$table");
+        return array_values(array_filter(self::tables(''), $isDamaged));
+    }
+
+    /**
+     * Copies each damaged table into a new one, which numbers the rows with the id 0 and drops repeated keys.
+     * Only for the activation, when no other request writes to them.
+     */
+    public function repair(): void
+    {
+        [$new, $old] = ['{prefix}kabar_new_', '{prefix}kabar_old_'];
+        $dropCopies = 'drop table if exists ' . implode(', ', [...self::tables($new), ...self::tables($old)]);
+        foreach ($this->damaged() as $table) {
+            $this->db->execute($dropCopies);
+            $this->createTables($new);
+            $columns = implode(', ', array_column($this->db->select("show columns from $new$table"), 'Field'));
+            $order = $table === 'kabar_changes' ? 'order by ' . Changes::BY_AGE : '';
+            $values = preg_replace('/^id,/', 'nullif(id, 0),', $columns);
+            $this->db->execute("insert ignore into $new$table ($columns) select $values from {prefix}$table $order");
+            $this->db->execute("rename table {prefix}$table to $old$table, $new$table to {prefix}$table");
+            $this->db->execute($dropCopies);
+        }
+    }
+
+    private function createTables(string $prefix): void
+    {
+        $this->db->execute("create table if not exists {$prefix}kabar_changes (
             id          bigint unsigned not null auto_increment primary key,
             order_id    bigint unsigned not null,
             refund_id   bigint unsigned not null, -- 0 for a change of status
@@ -35,13 +67,13 @@ final class Schema
             created_at  bigint not null,
             due_at      bigint not null,
             index (order_id), index (state, due_at)) engine = InnoDB");
-        $this->db->execute("create table if not exists {prefix}kabar_tokens (
+        $this->db->execute("create table if not exists {$prefix}kabar_tokens (
             order_id   bigint unsigned not null,
             occurrence bigint unsigned not null,
             token      char(16) not null,
             created_at bigint not null,
             primary key (order_id, occurrence)) engine = InnoDB");
-        $this->db->execute("create table if not exists {prefix}kabar_emails (
+        $this->db->execute("create table if not exists {$prefix}kabar_emails (
             email_key  varchar(190) not null primary key,
             order_id   bigint unsigned not null, -- 0 for a test
             title      text not null,
@@ -51,17 +83,17 @@ final class Schema
             unseen     boolean not null default false, -- whether a notice may show it
             created_at bigint not null,
             index (order_id), index (unseen)) engine = InnoDB default character set utf8mb4");
-        $this->db->execute("create table if not exists {prefix}kabar_choices (
+        $this->db->execute("create table if not exists {$prefix}kabar_choices (
             name   varchar(190) not null primary key, -- the key of an email, or ORDER/prefix
             choice text not null -- why WordPress sends that email, if it does; or the prefix of the reference
             ) engine = InnoDB default character set utf8mb4");
 
-        $this->alterUnlessItHas('{prefix}kabar_changes', 'token', "
+        $this->alterUnlessItHas("{$prefix}kabar_changes", 'token', "
             add column token varchar(16) not null default '',
             add column blocker varchar(64) not null default '',
             add column late_jobs text");
         // If one column is ASCII and another is not, wpdb rejects every statement that is not ASCII.
-        $this->alterUnlessItHas('{prefix}kabar_emails', 'delivery', "
+        $this->alterUnlessItHas("{$prefix}kabar_emails", 'delivery', "
             modify email_key varchar(190) not null,
             add column recipient text,
             add column delivery varchar(99) not null default '',

@@ -14,7 +14,7 @@ spl_autoload_register(function (string $class): void {
 
 $all = [
     'prepare', 'alone', 'plugin', 'faults', 'switch', 'control',
-    'cases', 'keys', 'admin', 'outage', 'network', 'kabar', 'compare',
+    'cases', 'keys', 'move', 'admin', 'outage', 'network', 'kabar', 'compare',
 ];
 [$folder, $storage, $stages] = [$argv[1] ?? '', $argv[2] ?? '', array_slice($argv, 3) ?: $all];
 if (!is_file("$folder/wp-config.php") || !in_array($storage, ['hpos', 'posts'], true) || array_diff($stages, $all)) {
@@ -33,6 +33,7 @@ foreach ($stages as $stage) {
         'faults', 'switch', 'control' => (new Run($site, "$stage-$seed"))->withFaults($seed),
         'cases' => (new Cases($site))->run(),
         'keys' => (new KeyCases($site))->run(),
+        'move' => (new MoveCases($site))->run(),
         'admin' => (new AdminCases($site))->run(),
         'outage' => (new OutageCases($site))->run(),
         'network' => (new NetworkCases($site))->run(),
