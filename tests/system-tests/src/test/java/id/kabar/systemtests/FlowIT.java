@@ -97,7 +97,7 @@ class FlowIT {
 
   @Test
   void anUnreadableTableIsShownUntilItIsFixed(Kabar kabar) throws Exception {
-    check(kabar, "flow_table", name -> name.startsWith("table"));
+    check(kabar, "flow_table", "table"::equals);
   }
 
   @Test
