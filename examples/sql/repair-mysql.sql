@@ -55,6 +55,15 @@ update kabar_outbox
 set status = 'done', error = 'left to WordPress', warnings = null, payload = null, due_ms = @now
 where coalesce(id, 0) = 0 and type = 'email' and payload like '{"kind":"wc-%';
 
+-- A repeated import copies rows. With a new id, the copy of a correction would outrank newer ones.
+set @seen = '';
+update kabar_outbox
+set error = if(md5(concat_ws('|', id, created_at, type, payload)) = cast(@seen as binary), 'copy',
+               if((@seen := md5(concat_ws('|', id, created_at, type, payload))) = '', '', error))
+where id <> 0 and id in (select id from kabar_shared) and status = 'waiting'
+order by id, created_at, type, md5(payload);
+update kabar_outbox set id = 0, status = 'done', payload = null, due_ms = @now where status = 'waiting' and error = 'copy';
+
 -- The oldest row of each id keeps it. The others follow the highest id by age, because ids rank corrections.
 set @last = (select greatest(coalesce(max(id), 0), 0) from kabar_outbox), @previous = 0;
 update kabar_outbox

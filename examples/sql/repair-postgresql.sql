@@ -25,6 +25,13 @@ set status = 'done', error = 'overwritten', payload = null, due_ms = extract(epo
 where coalesce(id, 0) in (select id from kabar_shared) and type like 'kabar-%'
   and (error is distinct from 'recorded' or warnings like 'taken:%');
 
+-- A repeated import copies rows. With a new id, the copy of a correction would outrank newer ones.
+update kabar_outbox later
+set id = 0, status = 'done', error = 'copy', payload = null, due_ms = extract(epoch from now()) * 1000
+from kabar_outbox earlier
+where later.id <> 0 and later.status = 'waiting' and later.ctid > earlier.ctid
+  and (later.id, later.created_at, later.type, later.payload) = (earlier.id, earlier.created_at, earlier.type, earlier.payload);
+
 -- The oldest row of each id keeps it. The others follow the highest id by age, because ids rank corrections.
 with ranked as (
   select tableoid as part, ctid as place, id, created_at, row_number() over (partition by id order by created_at) as rank

@@ -12,8 +12,12 @@ import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
  */
 public record TableKey(boolean keyed, boolean numbered, boolean isUnique) {
 
-  public void requireIntact() {
+  public void requireNumbering() {
     require(numbered, "id has no AUTO_INCREMENT or identity");
+  }
+
+  public void requireIntact() {
+    requireNumbering();
     require(keyed, "id has no unique index");
   }
 

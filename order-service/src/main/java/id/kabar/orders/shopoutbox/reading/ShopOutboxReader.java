@@ -252,7 +252,9 @@ class ShopOutboxReader implements SmartLifecycle {
       return false;
     } catch (DataAccessException failure) {
       Fault fault = Fault.of(failure);
-      if (fault.kind() != Fault.Kind.ACCESS_DENIED && fault.kind() != Fault.Kind.FAILING) {
+      if (fault.kind() != Fault.Kind.ACCESS_DENIED
+          && fault.kind() != Fault.Kind.KEY_LOST
+          && fault.kind() != Fault.Kind.FAILING) {
         throw failure;
       }
       pruning.record(fault);

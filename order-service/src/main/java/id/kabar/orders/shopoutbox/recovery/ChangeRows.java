@@ -82,7 +82,7 @@ public class ChangeRows {
   }
 
   private int insert(ShopConnection shop, long now) {
-    shop.key().requireIntact();
+    shop.key().requireNumbering();
     var changes = kabar.sql(ChangeRowSql.TAKE_UNWRITTEN).param(now).query(Change.class).list();
     for (Change it : changes) {
       boolean kept =

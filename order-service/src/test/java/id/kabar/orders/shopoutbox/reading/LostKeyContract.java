@@ -157,6 +157,7 @@ abstract class LostKeyContract extends ShopOutboxContract {
 
     assertThat(column("concat(id, '@', extract(minute from created_at))"))
         .containsExactly("3@1", "7@2", "8@2", "9@3", "10@4", "11@5");
+    assertThat(column("error")).containsExactly(null, null, "copy", null, null, null);
     assertThat(indexes()).isEqualTo(indexes);
     assertThat(drain()).containsOnly("done");
     assertThat(recipients("A")).containsExactly("newest");
