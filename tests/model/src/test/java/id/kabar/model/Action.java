@@ -102,6 +102,10 @@ enum Action {
   RESUME(Theme.INFRASTRUCTURE, 2),
 
   SEND_AND_BE_REJECTED(Theme.FAILURES, 3),
+  /**
+   * The mail server refuses four new emails and all that are due, or with the target 1 defers them.
+   */
+  REACH_LIMIT(Theme.FAILURES, 2),
   SEND_AND_LOSE_RESPONSE(Theme.FAILURES, 3),
   /**
    * The instance is killed after the provider has accepted an email, or with the target 2 a second

@@ -30,6 +30,8 @@ final class Faults {
     CALL_INTERRUPTED,
     /** By the provider. */
     REJECTED,
+    /** The mail server refused it in the same words as the emails of two other recipients. */
+    LIMITED,
     /** According to a delivery report. */
     NOT_ARRIVED,
     TEMPLATES_MISSING,
@@ -115,7 +117,7 @@ final class Faults {
               || (met.contains(CALL_INTERRUPTED)
                   && (!canRepeatCall(email)
                       || ("REQUEST_LOST".equals(reason) && awaitsLostReport(email))));
-      case "REJECTED" -> met.contains(REJECTED);
+      case "REJECTED" -> met.contains(REJECTED) || wasLimitedFor26Hours(email);
       case "BOUNCED", "NOT_SENT_BY_PROVIDER" -> met.contains(NOT_ARRIVED);
       case "TEMPLATES_MISSING" -> lastedUntil(email, TEMPLATES_MISSING, failedAt);
       case "ADDRESS_IN_DOUBT" -> lastedUntil(email, ADDRESS_IN_DOUBT, failedAt);
@@ -146,6 +148,11 @@ final class Faults {
         || met.contains(ROW_RECOVERED)
         || underAnotherId
         || unrecoverable;
+  }
+
+  private boolean wasLimitedFor26Hours(EmailName email) {
+    Period limited = faults.getOrDefault(email, Map.of()).get(Fault.LIMITED);
+    return limited != null && Duration.between(limited.first(), limited.last()).toHours() >= 26;
   }
 
   private boolean canRepeatCall(EmailName email) {

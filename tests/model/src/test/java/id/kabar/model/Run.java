@@ -247,6 +247,11 @@ final class Run {
       case CLAIM -> sender.claim();
       case SEND -> sender.send(Response.ACCEPT);
       case SEND_AND_BE_REJECTED -> sendAndBeRejected(step);
+      case REACH_LIMIT -> {
+        Sequences.parse("MESSAGE_PRIVATE MESSAGE_WITH_REFERENCE:2 PAY_BY_ROW READ_TABLE PAY")
+            .forEach(this::apply);
+        sender.sendUnderLimit(step.target() == 1);
+      }
       case SEND_AND_LOSE_RESPONSE -> sender.send(Response.LOST);
       case SEND_AND_CRASH -> {
         if (step.target() == 2) {

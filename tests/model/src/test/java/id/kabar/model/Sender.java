@@ -7,6 +7,8 @@ import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.maintenance.Pruning;
+import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
 import id.kabar.notification.reconciliation.GivenReconciliation;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.restore.LedgerState;
@@ -90,6 +92,16 @@ final class Sender {
     world.advance(Duration.ofSeconds(1));
     sending.writeResults();
     send(Response.ACCEPT);
+  }
+
+  /** A refusal suspends sending, and a deferral does not. */
+  void sendUnderLimit(boolean deferral) {
+    FailureReport reply =
+        deferral
+            ? FailureReport.smtp(Stage.RECIPIENT, 451, "4.7.1 Try again later")
+            : FailureReport.smtp(Stage.END_OF_DATA, 550, "5.4.6 Enough of this message");
+    world.provider.limitDuring(reply, () -> send(Response.ACCEPT));
+    world.notificationService.runScheduled("AccountRejections");
   }
 
   void finishClaims() {

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Records every email that it accepts. With idempotency keys, it keeps each for a day. */
@@ -47,6 +48,8 @@ final class SimulatedProvider implements RawEmailProvider {
   private final Map<EmailName, Fault> faults = new HashMap<>();
 
   private int rejections;
+  private FailureReport limit;
+  private final Map<EmailName, String> limited = new HashMap<>();
   private boolean keys;
   private Response next = Response.ACCEPT;
   private Runnable duringCall = () -> {};
@@ -60,6 +63,7 @@ final class SimulatedProvider implements RawEmailProvider {
     copies.clear();
     faults.clear();
     rejections = 0;
+    limit = null;
     next = Response.ACCEPT;
     duringCall = () -> {};
     keys = supportsKeys;
@@ -68,6 +72,16 @@ final class SimulatedProvider implements RawEmailProvider {
   /** Applies to the next call only. */
   void respond(Response response) {
     next = response;
+  }
+
+  /** Refuses every customer's email during the calls. Three recipients show that it is a limit. */
+  void limitDuring(FailureReport reply, Runnable calls) {
+    limit = reply;
+    limited.clear();
+    calls.run();
+    limit = null;
+    Fault fault = Set.copyOf(limited.values()).size() < 3 ? Fault.REJECTED : Fault.LIMITED;
+    limited.keySet().forEach(email -> faults.put(email, fault));
   }
 
   void duringCalls(Runnable action) {
@@ -154,6 +168,10 @@ final class SimulatedProvider implements RawEmailProvider {
   }
 
   private Message accept(UUID key, Email email, RawMessage mime, Response response) {
+    if (limit != null) {
+      limited.put(EmailName.parse(email.subject()), email.to());
+      throw new EmailNotSent(limit);
+    }
     if (response == Response.REJECT || response == Response.REJECT_ADDRESS) {
       String reply = response == Response.REJECT ? nextRejection() : "No such user";
       faults.put(EmailName.parse(email.subject()), Fault.REJECTED);
@@ -171,7 +189,7 @@ final class SimulatedProvider implements RawEmailProvider {
     return message;
   }
 
-  /** Limit: three equal rejections in a row would suspend sending, and the model never probes. */
+  /** Three equal rejections in a row would suspend sending, which only a limit does here. */
   private String nextRejection() {
     return rejections++ % 2 == 0 ? "invalid content" : "invalid subject";
   }

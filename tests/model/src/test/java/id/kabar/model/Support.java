@@ -63,7 +63,9 @@ final class Support {
               List<String> actions =
                   email.required("actions").valueStream().map(JsonNode::asString).toList();
               Guarantee.CORRECTED_ADDRESS_CAN_BE_TRIED.require(
-                  actions.contains("SEND_AGAIN") || !actions.contains("CORRECT_ADDRESS"),
+                  email.required("situation").asString().equals("WAITING")
+                      || actions.contains("SEND_AGAIN")
+                      || !actions.contains("CORRECT_ADDRESS"),
                   email::toString);
             });
   }
@@ -103,7 +105,11 @@ final class Support {
   }
 
   void sendAgainElsewhere(Step step) {
-    step.pick(finishedEmails()).ifPresent(this::redirect);
+    Stream<JsonNode> limited =
+        guarantees.views.list("").stream()
+            .filter(each -> each.required("situation").asString().equals("WAITING"))
+            .filter(each -> guarantees.faults.of(nameOf(each)).contains(Faults.Fault.LIMITED));
+    step.pick(Stream.concat(limited, finishedEmails().stream()).toList()).ifPresent(this::redirect);
   }
 
   void sendAgainElsewhere(Customer customer) {

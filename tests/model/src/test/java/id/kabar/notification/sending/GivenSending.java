@@ -9,6 +9,7 @@ import id.kabar.notification.inbox.Result;
 import id.kabar.notification.sending.Drafts.Draft;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.sending.state.SendingState;
 import java.util.HashMap;
 import java.util.List;
@@ -35,18 +36,25 @@ public final class GivenSending {
   }
 
   public List<ClaimedEmail> claim() {
-    service.getBean(SendingState.class).refresh();
+    SendingMode mode = service.getBean(SendingState.class).refresh().mode();
     List<ClaimedEmail> claimed =
-        Stream.of(Lane.values())
-            .map(lane -> service.getBean(Claimer.class).request(lane, LIMIT))
-            .flatMap(request -> service.getBean(Claims.class).claim(request).stream())
-            .toList();
+        Stream.of(Lane.values()).flatMap(lane -> claim(lane, mode).stream()).toList();
     for (ClaimedEmail email : claimed) {
       Route route = service.getBean(Routes.class).choose(email);
       drafts.put(
           email, service.getBean(Drafts.class).composeAhead(email, route, Integer.MAX_VALUE));
     }
     return claimed;
+  }
+
+  private List<ClaimedEmail> claim(Lane lane, SendingMode mode) {
+    Claims claims = service.getBean(Claims.class);
+    Claimer claimer = service.getBean(Claimer.class);
+    return switch (mode) {
+      case ACTIVE -> claims.claim(claimer.request(lane, LIMIT));
+      case PROBING -> claims.claimProbe(claimer.request(lane, 1));
+      case SUSPENDED -> claims.claimUntriedProbe(claimer.request(lane, 1));
+    };
   }
 
   public boolean hasIdempotencyKeys() {
