@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.postgresql.PGConnection;
+import org.postgresql.PGStatement;
 
 /**
  * Keeps statements prepared on the server only on a direct connection. That saves most of the
@@ -25,8 +26,9 @@ public final class PreparedStatements {
 
   /** A pooler has no session to name at login, so it reports a made-up process id. */
   static boolean isDirect(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet session = statement.executeQuery("select pg_backend_pid()")) {
+    try (Statement statement = connection.createStatement()) {
+      statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+      ResultSet session = statement.executeQuery("select pg_backend_pid()");
       return session.next()
           && session.getInt(1) == connection.unwrap(PGConnection.class).getBackendPID();
     }
