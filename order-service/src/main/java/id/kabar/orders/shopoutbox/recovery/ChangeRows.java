@@ -11,6 +11,7 @@ import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.support.database.TransactionHeartbeat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,7 +74,8 @@ public class ChangeRows {
   /** The shop commits first. A crash in between writes a row twice, but it is repeated once. */
   public void write(ShopConnection shop) {
     if (mayInsert && anyUnwritten()) {
-      transaction.executeWithoutResult(_ -> shop.inTransaction(now -> insert(shop, now)));
+      transaction.executeWithoutResult(
+          _ -> TransactionHeartbeat.during(() -> shop.inTransaction(now -> insert(shop, now))));
     }
   }
 
