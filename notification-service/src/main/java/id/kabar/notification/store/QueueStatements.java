@@ -24,7 +24,8 @@ public class QueueStatements {
   /**
    * Sent in the same round trip and transaction as the statement, and reverted when that
    * transaction ends. Bitmap scans never mark index entries as dead, and would reread them until
-   * the next vacuum. The timeout is shorter than the driver's socket timeout.
+   * the next vacuum. The timeout is shorter than the driver's socket timeout. Behind a pooler, the
+   * session has no TCP timeout, which only Linux supports.
    */
   private static final String SETTINGS =
       """
@@ -32,7 +33,8 @@ public class QueueStatements {
              set_config('enable_bitmapscan', 'off', true),
              set_config('jit', 'off', true),
              set_config('plan_cache_mode', 'force_generic_plan', true),
-             set_config('tcp_user_timeout', 'SILENCE', true), -- behind a pooler, the session has none
+             case when current_setting('tcp_user_timeout') = '0' and version() like '%linux%'
+                  then set_config('tcp_user_timeout', 'SILENCE', true) end,
              set_config('statement_timeout', '10s', true);
       """
           .replace("SILENCE", SessionTimeouts.SILENCE_SECONDS + "s");
