@@ -6,7 +6,6 @@ import id.kabar.notification.store.DatabaseErrors;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +31,6 @@ class Alerts {
   private final ChatWebhook webhook;
   private final DatabaseOutage outage;
   private final Set<String> failingTasks = ConcurrentHashMap.newKeySet();
-  private final Semaphore posting = new Semaphore(1);
 
   Alerts(
       SendingConditions sending,
@@ -53,20 +51,20 @@ class Alerts {
 
   @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
   void observeEmails() {
-    run("check the alerts about sending", () -> sending.observe().forEach(incidents::record));
-    run("check the alerts about emails", () -> failures.ofEmails().forEach(incidents::record));
-    run("check the last backup", () -> incidents.record(backup.observe()));
+    run("check the alerts about sending", () -> sending.observe().forEach(this::record));
+    run("check the alerts about emails", () -> failures.ofEmails().forEach(this::record));
+    run("check the last backup", () -> record(backup.observe()));
   }
 
   @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
   void observeOrders() {
-    run("check the alerts about orders", () -> arrival.observe().forEach(incidents::record));
+    run("check the alerts about orders", () -> arrival.observe().forEach(this::record));
     run("check the alerts about rejections", this::observeRejections);
   }
 
   private void observeRejections() {
     Optional<RejectedReports> rejected = failures.rejectedReports();
-    rejected.flatMap(failures::ofReports).ifPresent(incidents::record);
+    rejected.flatMap(failures::ofReports).ifPresent(this::record);
     failures
         .wrongAddresses(
             rejected
@@ -76,26 +74,17 @@ class Alerts {
             wrong -> {
               Observation rate = failures.ofRate(wrong);
               if (rate.holds() || rejected.isPresent()) { // a partial count ends no incident
-                incidents.record(rate);
+                record(rate);
               }
               incidents.mention(wrong);
             });
   }
 
-  /**
-   * One message per run, because Slack accepts about one per second. Not a fixed delay: such tasks
-   * share one thread, on which each waits for an unavailable database.
-   */
-  @Scheduled(fixedRate = 5, timeUnit = TimeUnit.SECONDS)
+  /** One message per run, because Slack accepts about one per second. */
+  @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
   void postNext() {
-    if (posting.tryAcquire()) {
-      try {
-        run("post alerts", () -> incidents.claim().ifPresent(this::post));
-        outage.observe(!failingTasks.isEmpty());
-      } finally {
-        posting.release();
-      }
-    }
+    run("post alerts", () -> outage.watch(() -> incidents.claim().ifPresent(this::post)));
+    outage.postIfDue();
   }
 
   /** Posted before recorded: a crash in between repeats the message; the reverse would lose it. */
@@ -112,6 +101,10 @@ class Alerts {
     }
   }
 
+  private void record(Observation observed) {
+    outage.watch(() -> incidents.record(observed));
+  }
+
   private void run(String name, Runnable task) {
     if (!webhook.isConfigured()) {
       return;
@@ -120,7 +113,7 @@ class Alerts {
       task.run();
       failingTasks.remove(name);
     } catch (DataAccessException | TransactionException e) {
-      outage.recordFailure();
+
       if (failingTasks.add(name)) {
         log.warn("Failed to {}: {}; retrying", name, DatabaseErrors.describe(e));
       }

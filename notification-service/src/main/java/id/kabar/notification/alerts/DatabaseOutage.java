@@ -6,7 +6,9 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 
 /** The incident that the database cannot store. Each instance keeps it in memory and posts it. */
 @Component
@@ -33,13 +35,19 @@ class DatabaseOutage {
     this.clock = clock;
   }
 
-  void recordFailure() {
-    lastFailure = clock.instant();
+  /** Only for small writes: a slow query of a working database is no outage. */
+  void watch(Runnable write) {
+    try {
+      write.run();
+    } catch (DataAccessException | TransactionException e) {
+      lastFailure = clock.instant();
+      throw e;
+    }
   }
 
   /** Posts the beginning or the end if it is due. One thread at a time may call it. */
-  void observe(boolean failing) {
-    if (!failing && clock.instant().isAfter(lastFailure.plus(RECOVERY))) {
+  void postIfDue() {
+    if (clock.instant().isAfter(lastFailure.plus(RECOVERY))) {
       since = null;
       announced = announced && !post(messages.databaseRecovered(lastFailure));
     } else if (since == null) {

@@ -23,12 +23,13 @@ class DatabaseOutageTest {
   private final ChatWebhook webhook =
       new ChatWebhook(settings, Clock.systemUTC(), new SimpleMeterRegistry());
   private final Incidents incidents = mock();
+  private final FailureConditions failures = mock();
   private Instant now = Instant.parse("2027-01-01T10:00:00Z");
   private final Alerts alerts =
       new Alerts(
           mock(),
           mock(),
-          mock(),
+          failures,
           mock(),
           incidents,
           webhook,
@@ -61,6 +62,14 @@ class DatabaseOutageTest {
     runFor(300);
 
     assertThat(channel.messages).singleElement().asString().contains("Problem");
+  }
+
+  @Test
+  void slowQueryIsNoOutage() {
+    doThrow(FAILURE).when(failures).ofEmails();
+    runFor(300);
+
+    assertThat(channel.requests).hasValue(0);
   }
 
   @Test
