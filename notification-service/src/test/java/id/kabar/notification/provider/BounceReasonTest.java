@@ -3,6 +3,7 @@ package id.kabar.notification.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,7 @@ class BounceReasonTest {
           MAILBOX_FULL    | RECIPIENT   | 550 | 5.1.1 Mailbox full
           MAILBOX_DISABLED| RECIPIENT   | 550 | 5.2.1 This mailbox is disabled
           MAILBOX_DISABLED| RECIPIENT   | 550 | 5.2.1 The account is inactive
+          ADDRESS_UNKNOWN | RECIPIENT   | 550 | Host not found
           ADDRESS_UNKNOWN | RECIPIENT   | 550 | Unrouteable address
           ADDRESS_UNKNOWN | RECIPIENT   | 550 | 5.5.0 Not taken: mailbox unavailable
           ADDRESS_UNKNOWN | RECIPIENT   | 550 | 5.4.1 Recipient address rejected: Access denied
@@ -108,5 +110,10 @@ class BounceReasonTest {
 
     assertThat(BounceReason.of("The email bounced: " + detail).orElse(null)).isEqualTo(reason);
     assertThat(detail).startsWith(category).doesNotContain("@");
+  }
+
+  @Test
+  void categoryThatStatesTheReasonStaysAsItIs() {
+    assertThat(BounceReason.detail("MailboxFull", "552 5.2.2")).isEqualTo("MailboxFull");
   }
 }

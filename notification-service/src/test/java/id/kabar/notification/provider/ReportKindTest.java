@@ -2,6 +2,7 @@ package id.kabar.notification.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,5 +30,12 @@ class ReportKindTest {
   })
   void statusCodeOverridesTheProvidersVerdict(boolean permanent, String reply, ReportKind kind) {
     assertThat(ReportKind.ofBounce(permanent, reply)).isEqualTo(kind);
+  }
+
+  @Test
+  void onlyTwoKindsAreFailures() {
+    assertThat(ReportKind.values())
+        .filteredOn(ReportKind::isFailure)
+        .containsExactly(ReportKind.BOUNCED, ReportKind.FAILED);
   }
 }

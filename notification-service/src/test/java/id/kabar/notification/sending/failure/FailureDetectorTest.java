@@ -281,6 +281,50 @@ class FailureDetectorTest {
     assertThat(retry(2, true, rejection(2), last.detail()).affectsAll()).isFalse();
   }
 
+  @Test
+  void recoveryClosesTheBreakerAndEndsEachEmailsOutage() {
+    FailureReport refused = FailureReport.noResponse(Stage.CONNECT, "Connection refused");
+    fail(0, ERROR);
+    IntStream.range(0, 10).forEach(_ -> fail(1, refused));
+    assertThat(
+            IntStream.range(0, 3).mapToObj(email -> detector.isUnavailableFor(new UUID(0, email))))
+        .containsExactly(false, true, false);
+
+    detector.onRecovery();
+
+    assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.CLOSED);
+    assertThat(detector.isUnavailableFor(new UUID(0, 1))).isFalse();
+  }
+
+  @Test
+  void successReachesTheBreakerAndEndsASeriesOfErrors() {
+    IntStream.range(0, 3).forEach(email -> fail(email, ERROR));
+    succeed();
+
+    IntStream.range(0, 3).forEach(_ -> fail(3, ERROR));
+
+    assertThat(breaker.getMetrics().getNumberOfSuccessfulCalls()).isOne();
+    assertThat(breaker.getMetrics().getNumberOfFailedCalls()).isEqualTo(4);
+  }
+
+  @Test
+  void successEndsASeriesOfLimitsAlsoIfASlowerCallEndsAfterIt() {
+    FailureReport quota = FailureReport.http(429, null, "Daily quota exceeded");
+    Call slow = call(9, "slow");
+    IntStream.range(0, 3).forEach(email -> fail(email, quota));
+    succeed();
+    detector.onSuccess(slow);
+
+    assertThat(fail(0, quota).alone()).isTrue();
+  }
+
+  @Test
+  void seriesOfMoreThanThreeRecipientsStillContinuesItsSuspension() {
+    IntStream.range(0, 5).forEach(this::reject);
+
+    assertThat(retry(0, true, rejection(0), "masked").affectsAll()).isTrue();
+  }
+
   private Failure retry(int email, boolean probe, FailureReport report, String refusal) {
     Call call = Call.start(new UUID(0, email), email + "@example.com", probe, false);
     return detector.onFailure(
