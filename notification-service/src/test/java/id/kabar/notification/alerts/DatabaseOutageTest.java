@@ -15,7 +15,7 @@ import org.springframework.dao.DataAccessResourceFailureException;
 
 class DatabaseOutageTest {
 
-  private static final RuntimeException FAILURE =
+  private final RuntimeException failure =
       new DataAccessResourceFailureException("ani@example.com");
 
   @AutoClose private final GivenChannel channel = new GivenChannel();
@@ -57,7 +57,7 @@ class DatabaseOutageTest {
 
   @Test
   void postsIfOnlyWritesFail() {
-    doThrow(FAILURE).when(incidents).record(any());
+    doThrow(failure).when(incidents).record(any());
 
     runFor(300);
 
@@ -66,7 +66,7 @@ class DatabaseOutageTest {
 
   @Test
   void slowQueryIsNoOutage() {
-    doThrow(FAILURE).when(failures).ofEmails();
+    doThrow(failure).when(failures).ofEmails();
     runFor(300);
 
     assertThat(channel.requests).hasValue(0);
@@ -109,7 +109,7 @@ class DatabaseOutageTest {
   }
 
   private void failFor(int seconds) {
-    doThrow(FAILURE).when(incidents).claim();
+    doThrow(failure).when(incidents).claim();
     runFor(seconds);
     reset(incidents);
   }
