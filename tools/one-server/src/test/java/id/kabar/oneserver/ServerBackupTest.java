@@ -136,7 +136,7 @@ class ServerBackupTest {
         .containsExactly(
             foreign,
             second,
-            third.resolveSibling("kabar-20261205-000000Z-before-upgrade.zip"),
+            third.resolveSibling("kabar-20261209-000000Z-before-upgrade.zip"),
             third);
   }
 
