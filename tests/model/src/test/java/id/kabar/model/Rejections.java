@@ -78,30 +78,8 @@ final class Rejections {
               && customer.hasOrderInKabar()
               && !customer.addressesInKabar().contains(report.address());
       case NUMBER_DISPUTED -> isRow && isDisputed(report);
-      case ADDRESS_IN_DOUBT ->
-          isRow
-              && !report.is(CORRECTION)
-              && (customer.hasOpenCorrection() || precedesAmbiguousCorrection(report));
+      case ADDRESS_IN_DOUBT -> isRow && !report.is(CORRECTION) && customer.hasOpenCorrection();
     };
-  }
-
-  /**
-   * Limit: without a lost correction, the next row of the order seems to name another customer, and
-   * a correction after that row may be either customer's.
-   */
-  private static boolean precedesAmbiguousCorrection(Report report) {
-    List<Report> corrections = report.customer.all(CORRECTION);
-    return report.lost
-        && report.customer.reports.stream()
-            .filter(
-                each ->
-                    each.carriesOrder() && each.state == State.WAITING_ROW && each.row > report.row)
-            .filter(
-                each ->
-                    corrections.stream()
-                        .anyMatch(
-                            it -> it.state == State.OWED && it.address().equals(each.address())))
-            .anyMatch(each -> corrections.stream().anyMatch(it -> it.row > each.row));
   }
 
   static boolean isEarly(Report report) {

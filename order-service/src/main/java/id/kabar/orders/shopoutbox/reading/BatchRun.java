@@ -179,6 +179,11 @@ final class BatchRun {
     Stream<RelatedRow> orders =
         pending.stream()
             .filter(other -> other.isOrderOrPayment() && other.id() != row.id())
+            // Kabar accepted a recovered row before, so it names no other customer. If it failed
+            // this
+            // row, it would create the order with a later address, and its events would get new
+            // ids.
+            .filter(other -> !(row.isOrderOrPayment() && other.dueAt() == Row.FIRST))
             .flatMap(other -> other.as(RelatedRow.Kind.ORDER_OR_PAYMENT).stream());
     return Stream.concat(open.stream(), orders)
         .sorted(Comparator.comparingLong(RelatedRow::id))
