@@ -7,6 +7,7 @@ import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.operatorcli.deployment.Platform;
 import java.net.URI;
 import java.util.Comparator;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The processes of the local stack. */
@@ -42,6 +43,11 @@ public record StackDeployment(LocalStack stack) implements LocalDeployment {
   public @Nullable String token() {
     String issued = stack.folder().token(null);
     return issued == null ? LocalDeployment.super.token() : issued;
+  }
+
+  @Override
+  public Optional<Long> freeDataBytes() {
+    return Optional.of(stack.home().toFile().getUsableSpace());
   }
 
   @Override

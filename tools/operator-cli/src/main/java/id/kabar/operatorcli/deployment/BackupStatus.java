@@ -33,7 +33,7 @@ public record BackupStatus(
   private static final long RESERVE = 1_000_000_000;
 
   /** A failed write leaves a few megabytes free: PostgreSQL allocates 16 MB at a time. */
-  private static final long FULL = 100_000_000;
+  static final long FULL = 100_000_000;
 
   /** The bytes to free before another backup can start; zero or negative if it can. */
   public long missingBytes() {

@@ -23,6 +23,11 @@ public interface Deployment extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** The free bytes on the disk of the databases and the broker; empty if that disk is unknown. */
+  default Optional<Long> freeDataBytes() {
+    return Optional.empty();
+  }
+
   @Override
   default void close() {}
 }

@@ -27,6 +27,14 @@ public final class Doctor implements Callable<Integer> {
       List.of(
           OperatorApi.ORDER_SERVICE, OperatorApi.OUTBOX_RELAY, OperatorApi.NOTIFICATION_SERVICE);
 
+  private static final Finding DATA_DISK_FULL =
+      new Finding(
+          "server",
+          "disk",
+          "ERROR",
+          "The disk of the data folder is full, which stops PostgreSQL and Kafka.",
+          "Free space on it, then run `./kabar down` and `./kabar up -d` with the same options.");
+
   @Mixin private DeploymentOption on = new DeploymentOption();
 
   @Option(names = "--json", description = "Print the findings as JSON.")
@@ -47,6 +55,9 @@ public final class Doctor implements Callable<Integer> {
       Optional<BackupStatus> backups = deployment.backups();
       // First, because a full disk causes the services' errors.
       backups.ifPresent(status -> findings.addAll(shown("server", status.assess())));
+      if (deployment.freeDataBytes().filter(free -> free < BackupStatus.FULL).isPresent()) {
+        findings.addAll(shown("server", List.of(DATA_DISK_FULL)));
+      }
       for (OperatorApi service : SERVICES) {
         findings.addAll(shown(service.label(), examine(deployment, service, backups.isPresent())));
       }

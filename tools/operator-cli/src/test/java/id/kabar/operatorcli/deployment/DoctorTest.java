@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.operatorcli.CommandRun;
 import id.kabar.operatorcli.FakeDeployment;
+import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +62,32 @@ class DoctorTest {
           .asString()
           .containsPattern("ERROR +disk: .* is full");
       assertThat(run.code()).isOne();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9000000, ERROR +disk: .* is full", "100000000, No standby"})
+  void namesTheFullDiskOfALocalStackFirst(long free, String first) throws IOException {
+    try (FakeDeployment services = withoutStandby()) {
+      Deployment stack =
+          new Deployment() {
+            @Override
+            public ServiceClient operator(OperatorApi service) {
+              return services.client();
+            }
+
+            @Override
+            public Optional<Long> freeDataBytes() {
+              return Optional.of(free);
+            }
+          };
+
+      String output = CommandRun.kabar(Map.of(), stack, "doctor").output();
+
+      assertThat(output.lines().filter(line -> line.startsWith("  ")))
+          .first()
+          .asString()
+          .containsPattern(first);
     }
   }
 
