@@ -42,7 +42,7 @@ class ErasureTimeoutsIT {
     whenOrdersAreErased("perform pg_sleep(3.5)");
     String lost =
         """
-        {"salt": "%s", "digest": "", "former_only": false, "erased_at": "2026-01-01T00:00:00Z",
+        {"salt": "%s", "digest": "nobody@slow-repeat.example", "former_only": false, "erased_at": "2026-01-01T00:00:00Z",
          "ids": [], "order_numbers": [], "event_ids": [], "kept_ids": []}
         """
             .formatted(UUID.randomUUID());
