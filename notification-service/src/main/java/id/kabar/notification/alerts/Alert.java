@@ -25,7 +25,7 @@ enum Alert {
   EMAILS_LATE(
       5,
       "Emails wait too long to be sent",
-      "Run `kabar notifications status` and `kabar doctor`, and check the provider's status.",
+      "Run `kabar notifications status`, and check the provider's status. The details of a waiting email show the provider's replies.",
       "Emails are sent in time again"),
   EVENTS_UNREAD(
       5,

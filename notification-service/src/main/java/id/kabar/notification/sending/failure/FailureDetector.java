@@ -126,7 +126,10 @@ public final class FailureDetector {
                 : !isolated
                     && FailureClassifier.isUnexplained(reply)
                     && (extendsSeries(call, reply) || suspendedForIt);
-        yield new Failure(report, common ? FailureClassifier.classifyCommon(reply) : kind, common);
+        yield new Failure(
+            common && call.sharedFor() != null ? withCausesOfSharedRefusal(report) : report,
+            common ? FailureClassifier.classifyCommon(reply) : kind,
+            common);
       }
       case ACCOUNT -> new Failure(report, kind, connection || !isolated || isSame(refusal, report));
       case QUOTA -> {
@@ -156,6 +159,12 @@ public final class FailureDetector {
         yield new Failure(report, kind, call.probe() || isBreakerTripped());
       }
     };
+  }
+
+  private static FailureReport withCausesOfSharedRefusal(FailureReport report) {
+    String causes = "the server's sending limit and the waiting emails' addresses";
+    return report.withSettings(
+        report.settings() == null ? causes : causes + ", then " + report.settings());
   }
 
   /** In a backlog every email may have been throttled before, so a series counts too. */

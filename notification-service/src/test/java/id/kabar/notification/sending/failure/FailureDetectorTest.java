@@ -325,6 +325,14 @@ class FailureDetectorTest {
     assertThat(retry(0, true, rejection(0), "masked").affectsAll()).isTrue();
   }
 
+  @Test
+  void suspensionForASharedRefusalNamesALimitBeforeTheSettings() {
+    Failure failure =
+        retry(1, true, rejection(1).withSettings("email.from"), rejection(0).masked());
+
+    assertThat(failure.detail()).containsSubsequence("sending limit", "addresses", "email.from");
+  }
+
   private Failure retry(int email, boolean probe, FailureReport report, String refusal) {
     Call call = Call.start(new UUID(0, email), email + "@example.com", probe, false);
     return detector.onFailure(

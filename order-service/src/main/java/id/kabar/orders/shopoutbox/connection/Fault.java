@@ -42,7 +42,7 @@ public record Fault(Kind kind, String detail) {
         "Run that statement as the table's owner, and exempt the role from restrictive policies."),
     KEY_LOST(
         "",
-        "kabar_outbox has lost its primary key or its numbering, as after a move of the shop's database",
+        "The table kabar_outbox has lost its primary key or its numbering, as after a move of the shop's database",
         "As the table's owner, run repair-mysql.sql or repair-postgresql.sql from examples/sql; another repair can lose or repeat emails. See docs/operations/lost-key.md."),
     READ_ONLY(
         "25006|1290|1792|1836",
