@@ -25,7 +25,7 @@ public record CommandRun(int code, String output, String errors) {
     return kabar(environment, null, words);
   }
 
-  static CommandRun kabar(
+  public static CommandRun kabar(
       Map<String, String> environment, @Nullable Deployment local, String[] words) {
     var cli =
         new GlobalOptions() {

@@ -82,7 +82,7 @@ class DoctorTest {
             }
           };
 
-      String output = CommandRun.kabar(Map.of(), stack, "doctor").output();
+      String output = CommandRun.kabar(Map.of(), stack, new String[] {"doctor"}).output();
 
       assertThat(output.lines().filter(line -> line.startsWith("  ")))
           .first()
