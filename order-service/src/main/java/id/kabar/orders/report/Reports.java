@@ -160,15 +160,20 @@ public class Reports {
         : corrections.early().takenAmong(failed.stream().map(RelatedRow::key).toList());
   }
 
-  /** Gives the failed row of a dispute its rejected report, if a restore has lost that. */
-  public void keepDisputed(String orderNumber, String rowKey) {
+  /**
+   * Gives the failed row of a dispute its rejected report, if a restore has lost that. It needs the
+   * address in the payload, or no correction could end the dispute.
+   */
+  public void keepDisputed(String orderNumber, byte[] payload, String rowKey) {
     if (!rejected.hasRow(rowKey)) {
       ProblemDetail problem =
           Problem.ORDER_NUMBER_TAKEN.detail(
               "A failed row of the shop's outbox has this number, but another customer. Fix and retry that row, or dismiss it.");
       problem.setProperty(
           "errors", List.of(new InvalidField("customerEmail", "differs from the order's")));
-      rejected.add(new Report("order", null, orderNumber, null), problem, rowKey);
+      var customer = Report.ofRow("order", payload).customer();
+      rejected.add(
+          new Report("order", null, orderNumber, null, customer, null, null), problem, rowKey);
     }
   }
 

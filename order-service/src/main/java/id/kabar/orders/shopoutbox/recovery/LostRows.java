@@ -11,6 +11,7 @@ import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import id.kabar.orders.shopoutbox.recovery.DoneRows.Done;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Mark;
+import id.kabar.orders.shopoutbox.table.Payload;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import id.kabar.orders.shopoutbox.table.Taken;
@@ -178,8 +179,19 @@ public final class LostRows {
     for (Dispute row :
         shop.inTransaction(_ -> query.query(new DataClassRowMapper<>(Dispute.class)).list())) {
       String number = Ascii.unescape(row.orderNumber());
-      runInKabar(() -> reports.keepDisputed(number, Row.key(row.id(), row.createdMs())));
+      byte[] payload = shop.inTransaction(_ -> startOfPayload(shop, row.id()));
+      runInKabar(() -> reports.keepDisputed(number, payload, Row.key(row.id(), row.createdMs())));
     }
+  }
+
+  /** Empty if the row has none. */
+  private byte[] startOfPayload(ShopConnection shop, long id) {
+    return shop.sql(ShopOutboxSql.READ)
+        .param("ids", List.of(id))
+        .param("bytes", reports.maxBytesWithoutFiles())
+        .query((row, _) -> requireNonNullElse(Payload.startIn(row), new byte[0]))
+        .optional()
+        .orElse(new byte[0]);
   }
 
   /** The time up to which rows are due. New rows wait, because they may repeat a lost one. */
