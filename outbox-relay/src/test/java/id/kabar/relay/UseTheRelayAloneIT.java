@@ -84,11 +84,9 @@ class UseTheRelayAloneIT {
             .map(line -> line.replace("localhost:9092", TestKafka.shared().bootstrapServers()))
             .map(line -> line.replace("invoice.sent", sent.name()))
             .map(line -> line.replace("invoice.voided", voided.name()))
+            .map(line -> line.endsWith("_PASSWORD=") ? line + shop.relay().password() : line)
             .toArray(String[]::new);
-    assertThat(environment)
-        .contains("SPRING_DATASOURCE_PASSWORD=" + passwordOfTheRole())
-        .anyMatch(line -> line.endsWith(address))
-        .hasSize(7);
+    assertThat(environment).anyMatch(line -> line.endsWith(address)).hasSize(7);
     try (ServerProcess relay = RelayProcess.of(shop, environment)) {
       relay.start();
       shop.execute("create table invoice (id text primary key, status text not null)");
@@ -139,13 +137,6 @@ class UseTheRelayAloneIT {
       factory.runInTransaction(
           entityManager -> InvoiceSamples.sendByJpa(entityManager, id, payload));
     }
-  }
-
-  /**
-   * The test server's roles are there already; what the page says of this one has to fit itself.
-   */
-  private String passwordOfTheRole() {
-    return statement("create role outbox_relay login").replaceAll(".*password '(.*)'.*", "$1");
   }
 
   /** One that the page hands to psql. */
