@@ -20,22 +20,21 @@ IN_MEMORY = "django.core.mail.backends.locmem.EmailBackend"
 SQLITE = {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}
 
 
-def readme_block(marker: str, page: str = "integrations/django/README.md") -> str:
-    blocks = re.findall(r"(?s)```python\n(.*?) *```", (CHECKOUT / page).read_text())
+def readme_block(marker: str) -> str:
+    blocks = re.findall(r"(?s)```python\n(.*?) *```", (CHECKOUT / "integrations/django/README.md").read_text())
     return next(dedent(block) for block in blocks if marker in block)
 
 
 def readme_settings() -> dict[str, Any]:
     """Uses MAILERS where Django has them, unless WITHOUT_MAILERS is set. Direct emails stay in memory."""
-    code = readme_block("INSTALLED_APPS") + readme_block("DEFAULT_LOGGING").replace(".smtp.", ".locmem.")
+    code = readme_block("INSTALLED_APPS") + readme_block("EMAIL_BACKEND") + readme_block("DEFAULT_LOGGING")
     values: dict[str, Any] = {
         "INSTALLED_APPS": ("django.contrib.contenttypes", "django.contrib.auth", "django.contrib.admin"),
-        "KABAR_FALLBACK_BACKEND": IN_MEMORY,
     }
     if HAS_MAILERS:
-        values |= {"MAILERS": {"default": {"BACKEND": IN_MEMORY}}, "KABAR_FALLBACK_BACKEND": "direct"}
+        values |= {"MAILERS": {"default": {"BACKEND": IN_MEMORY}}}
         code = re.sub("(?i).*email_backend.*", "", code) + readme_block("MAILERS") + readme_block("using")
-    exec(code, values)
+    exec(code.replace(".smtp.", ".locmem."), values)
     return {name: value for name, value in values.items() if name.isupper()}
 
 

@@ -53,8 +53,8 @@ class BackendTest(OutboxCase):
         self.assertEqual((len(log.output), len(self.rows())), (1, 2))
         self.assertIn("transaction.on_commit(lambda", log.output[0])
 
-    def test_first_email_of_the_guide(self) -> None:
-        code = project.readme_block("First email", "docs/guides/take-an-application-live.md")
+    def test_first_email_of_the_readme(self) -> None:
+        code = project.readme_block("First email")
 
         exec(code.replace("you@example.com", self.to), {})
 
