@@ -2,6 +2,7 @@ package id.kabar.notification.alerts;
 
 import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.state.Routes;
@@ -31,7 +32,10 @@ record SendingConditions(
   }
 
   List<Observation> observe() {
-    String waiting = "Waiting emails: " + inbox.backlog().emails() + ".";
+    PendingEmails pending = inbox.pending();
+    long minutes = Duration.ofMillis(pending.oldestMillis()).toMinutes();
+    String age = minutes == 0 ? "." : "; the oldest has waited " + minutes + " min.";
+    String waiting = "Waiting emails: " + pending.emails() + age;
     Observation suspended = suspension(sending.refresh(), waiting);
     Observation unverified =
         new Observation(
@@ -63,7 +67,8 @@ record SendingConditions(
         cause(status) + (fallback ? "Emails go through the fallback provider. " : "") + waiting;
     var observed = new Observation(Alert.SENDING_SUSPENDED, status.reason() != null, detail);
     boolean rateLimit = status.reason() == SuspensionReason.THROTTLED && !status.quota();
-    return fallback || rateLimit ? observed : observed.delaying(status.since(), status.describe());
+    String cause = status.describe().replaceFirst("\\.?$", ". ") + waiting;
+    return fallback || rateLimit ? observed : observed.delaying(status.since(), cause);
   }
 
   /** Not the status's own description, which quotes the provider or the operator. */

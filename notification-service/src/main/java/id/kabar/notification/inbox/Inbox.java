@@ -1,6 +1,7 @@
 package id.kabar.notification.inbox;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.NewEmail;
@@ -35,16 +36,19 @@ public class Inbox {
   private static final String ENQUEUE = SqlFile.read(Inbox.class, "enqueue.sql");
   private static final String OVERDUE = SqlFile.read(Inbox.class, "overdue-emails.sql");
   private static final String BACKLOG = SqlFile.read(Inbox.class, "backlog.sql");
+  private static final String PENDING = SqlFile.read(Inbox.class, "pending.sql");
   private static final String RESET_DUE_TIMES = SqlFile.read(Inbox.class, "reset-due-times.sql");
 
   private record Counts(int added, int withheld) {}
 
   private final QueueStatements statements;
   private final QueueMetrics metrics;
+  private final DeadLetterRules rules;
 
-  Inbox(QueueStatements statements, QueueMetrics metrics) {
+  Inbox(QueueStatements statements, QueueMetrics metrics, DeadLetterRules rules) {
     this.statements = statements;
     this.metrics = metrics;
+    this.rules = rules;
   }
 
   /** Adds emails, in the caller's transaction if there is one. Returns how many were new. */
@@ -122,6 +126,11 @@ public class Inbox {
                     Duration.ofMillis(row.getLong("oldest")),
                     Duration.ofMillis(row.getLong("overdue"))))
         .getFirst();
+  }
+
+  public PendingEmails pending() {
+    var mapper = new DataClassRowMapper<>(PendingEmails.class);
+    return statements.query(PENDING, rules.parameters(), mapper).getFirst();
   }
 
   /** The emails that have waited for longer than this, for a cause that others share. */

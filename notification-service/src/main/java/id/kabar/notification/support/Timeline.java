@@ -296,9 +296,11 @@ final class Timeline {
     if (deadLetter.waitsForTemplates()) {
       return "Waiting for its templates";
     }
-    return deadLetter.redrivesAutomatically()
-        ? "Set aside for a later attempt"
-        : "Kabar stopped trying";
+    return switch (deadLetter.nextActor()) {
+      case KABAR -> "Set aside for a later attempt";
+      case PERSON -> "Kabar stopped trying";
+      case NOBODY -> "Set aside"; // the next step says who ended the wait
+    };
   }
 
   /** Reports carry the provider's time, which may be earlier than its response arrived here. */

@@ -3,6 +3,8 @@ package id.kabar.notification.support;
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.inbox.DiscardOutcome;
+import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.inbox.WaitingEmail;
 import id.kabar.notification.inbox.WaitingEmails;
 import id.kabar.notification.operator.Problems;
@@ -33,8 +35,8 @@ class WaitingEmailController {
   /** Each takes a transaction, and the request must end before its client times out. */
   private static final int MAX_DISCARDED = 500;
 
-  /** The count is of all waiting emails, whatever the limit. */
-  record WaitingEmailList(List<WaitingEmail> emails, long mayHaveBeenSent) {}
+  /** Lists only the inbox. The limit does not apply to the counts. */
+  record WaitingEmailList(List<WaitingEmail> emails, long mayHaveBeenSent, PendingEmails pending) {}
 
   record DiscardEmailRequest(@Nullable String reason) {}
 
@@ -75,10 +77,12 @@ class WaitingEmailController {
       long withoutAddress) {}
 
   private final WaitingEmails emails;
+  private final Inbox inbox;
   private final EmailKinds kinds;
 
-  WaitingEmailController(WaitingEmails emails, EmailKinds kinds) {
+  WaitingEmailController(WaitingEmails emails, Inbox inbox, EmailKinds kinds) {
     this.emails = emails;
+    this.inbox = inbox;
     this.kinds = kinds;
   }
 
@@ -86,7 +90,7 @@ class WaitingEmailController {
   @GetMapping
   WaitingEmailList listWaiting(@RequestParam(defaultValue = "100") int limit) {
     Problems.within("limit", limit, MAX_LIMIT);
-    return new WaitingEmailList(emails.list(limit), emails.countMayHaveBeenSent());
+    return new WaitingEmailList(emails.list(limit), emails.countMayHaveBeenSent(), inbox.pending());
   }
 
   @Operation(

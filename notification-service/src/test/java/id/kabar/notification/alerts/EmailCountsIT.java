@@ -1,13 +1,16 @@
 package id.kabar.notification.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -136,6 +139,28 @@ class EmailCountsIT {
     store.run("update inbox set copy_of = gen_random_uuid()");
 
     assertThat(store.inbox.overdueFor(Duration.ofMinutes(10), true).count()).isZero();
+  }
+
+  @Test
+  void anEmailKeepsItsAgeAsADeadLetterAndAsAProbe() {
+    store.run(
+        "update inbox set since = since - interval '1 hour'; create temp table queued as table inbox");
+    store.deadLetter(store.claimOnly(email), Cause.PROVIDER_UNAVAILABLE);
+    PendingEmails asDeadLetter = store.inbox.pending();
+
+    store.run(
+        """
+        insert into inbox overriding system value table queued;
+        update inbox set reported = true, since = now();
+        update dead_letter set state = 'REPLAYED'
+        """);
+
+    assertThat(List.of(asDeadLetter, store.inbox.pending()))
+        .extracting(
+            PendingEmails::emails,
+            PendingEmails::deadLetters,
+            each -> Duration.ofMillis(each.oldestMillis()).toHours())
+        .containsExactly(tuple(1L, 1L, 1L), tuple(1L, 0L, 1L));
   }
 
   private static long lateEmails() {

@@ -8,9 +8,9 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.inbox.Backlog;
 import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -73,7 +73,7 @@ class FlowMonitorTest {
   void nothingIsDelayed() {
     atSecond(0);
     suspend(null, false);
-    when(inbox.backlog()).thenReturn(new Backlog(7, Duration.ZERO, Duration.ZERO));
+    when(inbox.pending()).thenReturn(new PendingEmails(7, 6, 190_000));
     when(inbox.overdueFor(any(), anyBoolean())).thenReturn(new Overdue(0, null));
     when(client.isConfigured()).thenReturn(true);
     when(events.areTracked()).thenReturn(true);
@@ -146,8 +146,10 @@ class FlowMonitorTest {
     suspend(SuspensionReason.REFUSED, false);
 
     assertThat(ofSending.observe().getFirst().detail())
-        .isEqualTo("The provider rejects the account. Waiting emails: 7.");
-    assertThat(monitor.current().causes().getFirst().detail()).contains(PROVIDERS_TEXT);
+        .isEqualTo(
+            "The provider rejects the account. Waiting emails: 7; the oldest has waited 3 min.");
+    assertThat(monitor.current().causes().getFirst().detail())
+        .contains(PROVIDERS_TEXT + ". Waiting emails: 7;");
   }
 
   @Test
@@ -221,7 +223,7 @@ class FlowMonitorTest {
       case "timeout" ->
           when(orders.shopOutbox()).thenThrow(new OrderLookupFailed("timeout", false));
       case "no-orders" -> when(directory.rejectedReports()).thenThrow(unreachable);
-      case "no-database" -> when(inbox.backlog()).thenThrow(new QueryTimeoutException("timeout"));
+      case "no-database" -> when(inbox.pending()).thenThrow(new QueryTimeoutException("timeout"));
       default -> assertThat(fault).isEqualTo("none");
     }
   }

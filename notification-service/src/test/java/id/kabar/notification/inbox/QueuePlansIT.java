@@ -114,6 +114,18 @@ class QueuePlansIT {
   }
 
   @Test
+  void countOfPendingEmailsReadsFewBuffersPerDeadLetter() {
+    planOnEmptyTables(store.inbox::pending);
+    fill(2_000);
+    assertReadsAtMost(5_000, store.inbox::pending);
+
+    store.run("update dead_letter set cause = 'PROVIDER_UNAVAILABLE'");
+
+    assertReadsAtMost(
+        20_000 * 15, () -> assertThat(store.inbox.pending().deadLetters()).isEqualTo(20_000));
+  }
+
+  @Test
   void countOfLateEmailsReadsFewBuffersPerRow() {
     Runnable count = () -> store.inbox.overdueFor(Duration.ofMinutes(1), false);
     planOnEmptyTables(count);

@@ -223,9 +223,9 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
     JsonNode provider = get("/provider");
     assertThat(provider.propertyNames())
         .contains("gate", "reason", "since", "refusal", "manual", "manualBy", "manualReason")
-        .contains("paused", "givingUp", "verifyingLedger", "oldestMillis", "orders")
+        .contains("paused", "givingUp", "verifyingLedger", "oldestMillis", "pending", "orders")
         .contains("provider", "quota", "lastFailure", "fallback", "orderServiceFailure")
-        .hasSize(19);
+        .hasSize(20);
     assertThat(provider.get("waiting").asInt()).isEqualTo(1);
     assertThat(provider.get("throttledMillis").asLong()).isBetween(0L, 3_000L);
     PROVIDER.accepts();

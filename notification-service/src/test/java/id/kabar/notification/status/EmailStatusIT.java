@@ -118,6 +118,11 @@ class EmailStatusIT {
         .containsExactly(row.situation());
     assertThat(deadLetters.countNeedingPerson())
         .isEqualTo(row.nextActor() == NextActor.PERSON ? 1 : 0);
+    boolean resendWaits = row.others().contains("resend");
+    boolean received = !(row.inbox() + row.deadLetter()).isEmpty();
+    assertThat(store.inbox.pending().emails())
+        .as("pending")
+        .isEqualTo(resendWaits || (received && row.nextActor() == NextActor.KABAR) ? 1 : 0);
     assertThat(outcome()).as("outcome").isEqualTo(row.outcome());
   }
 

@@ -63,11 +63,27 @@ final class Views {
     values(opened, "orderId").forEach(order -> checkPage(order, emails, deadLetters));
     opened.stream().filter(each -> each.hasNonNull("key")).forEach(this::checkSearch);
     checkChart(emails);
+    checkPending(emails);
     requireSame(
         "the count",
         world.notificationService.get("/emails/attention").required("emails").asInt(),
         forAPerson.size());
     requireSame("the chat alert", alertHolds(), emails.stream().anyMatch(this::needsOperator));
+  }
+
+  /** The list also has the emails that are still on their way to notification-service. */
+  private void checkPending(List<JsonNode> emails) {
+    List<UUID> received =
+        world
+            .notifications
+            .jdbc()
+            .sql("select event_id from inbox union select event_id from dead_letter")
+            .query(UUID.class)
+            .list();
+    requireSame(
+        "the count of waiting emails",
+        world.notificationService.get("/provider").requiredAt("/pending/emails").asLong(),
+        idsWith(emails, "nextActor", "KABAR").stream().filter(received::contains).count());
   }
 
   private void checkChart(List<JsonNode> emails) {

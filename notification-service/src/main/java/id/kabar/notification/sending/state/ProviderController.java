@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.notification.inbox.Backlog;
 import id.kabar.notification.inbox.Inbox;
+import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.provider.EmailProviders;
@@ -42,6 +43,7 @@ class ProviderController {
       long throttledMillis,
       long waiting,
       long oldestMillis,
+      PendingEmails pending,
       @Nullable FallbackStatus fallback,
       @Nullable String orderServiceFailure,
       @JsonProperty("orders") List<ProviderCommand> commands) {}
@@ -94,6 +96,7 @@ class ProviderController {
         status.throttled().toMillis(),
         backlog.emails(),
         backlog.oldest().toMillis(),
+        inbox.pending(),
         providers
             .fallback()
             .map(

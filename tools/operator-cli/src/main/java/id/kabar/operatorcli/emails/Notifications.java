@@ -56,9 +56,15 @@ public final class Notifications {
     call.get(
         "/waiting-emails?limit=" + limit,
         response -> {
-          if (response.path("emails").isEmpty()) {
+          long deadLetters = response.at("/pending/deadLetters").asLong(0);
+          if (deadLetters > 0) {
+            Terminal.info(
+                "Waiting emails: %s. Of these, `kabar dead-letters list` shows the %s that Kabar has set aside for an automatic retry.",
+                text(response, "pending/emails"), deadLetters);
+          } else if (response.path("emails").isEmpty()) {
             Terminal.info("No emails are waiting.");
-          } else {
+          }
+          if (!response.path("emails").isEmpty()) {
             Table.print(response.path("emails"));
             Terminal.info("May have been sent: %s", text(response, "mayHaveBeenSent"));
           }
@@ -105,10 +111,11 @@ public final class Notifications {
       Terminal.info(
           "Last failure of the fallback provider: %s", text(provider, "fallback/lastFailure"));
     }
-    if (provider.path("waiting").asLong() > 0) {
-      Terminal.info(
-          "Waiting emails: %s; the oldest is %s s overdue.",
-          provider.path("waiting").asLong(), provider.path("oldestMillis").asLong() / 1_000);
+    // Version 0.7.0 counts only its inbox.
+    long waiting = provider.at("/pending/emails").asLong(provider.path("waiting").asLong());
+    long age = provider.at("/pending/oldestMillis").asLong(provider.path("oldestMillis").asLong());
+    if (waiting > 0) {
+      Terminal.info("Waiting emails: %s; the oldest has waited %s s.", waiting, age / 1_000);
     }
     JsonNode orders = provider.path("orders");
     if (!orders.isEmpty()) {

@@ -42,6 +42,13 @@ class NotificationsTest {
   }
 
   @Test
+  void deadLettersThatKabarRetriesAreWaiting() throws IOException {
+    assertThat(run("waiting", "{'emails':[],'pending':{'emails':5,'deadLetters':5}}"))
+        .contains("Waiting emails: 5.")
+        .doesNotContain("No emails");
+  }
+
+  @Test
   void discardsAKindInBatchesButNothingThatArrivesMeanwhile() throws IOException {
     String batch =
         """
