@@ -58,6 +58,21 @@ class CiScriptsTest {
   }
 
   @Test
+  void proofOfOneServerFirstBuildsTheImages() throws Exception {
+    Run run =
+        shell(
+            IN_AN_ARCHIVE
+                + """
+                mkdir bin
+                printf '#!/bin/sh\\necho "${0##*/} $*"\\n' | tee bin/docker .ci/install-tools >kabar
+                chmod +x bin/docker
+                KABAR_CI_TOOLS=$PWD OFFLINE_IMAGES=none .ci/run prove:one-server
+                """);
+
+    assertThat(run.output()).containsSubsequence("docker compose build", "kabar prove one-server");
+  }
+
+  @Test
   void failedStageEndsTheRun() throws Exception {
     Run run = shell(IN_AN_ARCHIVE + ".ci/run quick upgrade");
 
