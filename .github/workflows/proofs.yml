@@ -38,3 +38,36 @@ jobs:
     uses: ./.github/workflows/stage.yml
     with:
       stage: prove:${{ matrix.proof }}
+
+  # The README's first commands, on Apple silicon.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - name: Start Kabar and report a payment
+        run: |
+          awk '/^## / { exit } /^```/ { inside = $0 == "```sh"; next } inside' README.md >"$RUNNER_TEMP/readme.sh"
+          sh -ex "$RUNNER_TEMP/readme.sh"
+      - name: Check its email
+        run: ./kabar check --on local --payments 1
+      - run: ./kabar down
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: macos-logs
+          path: |
+            .kabar/logs
+            target/kabar-build.log
+          include-hidden-files: true
+          retention-days: 7
