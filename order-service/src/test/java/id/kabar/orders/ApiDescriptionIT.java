@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop.Response;
 import id.kabar.testservers.OpenApiTools;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +18,33 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 @WholeService
 class ApiDescriptionIT {
 
+  private static final Path COMMITTED = Path.of("../docs/reference/order-api.json");
+  private static final String REGENERATE =
+      "./mvnw verify -pl :order-service -am -Dit.test=ApiDescriptionIT#theCommittedCopyIsCurrent"
+          + " -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.regenerate=true";
+
   @Autowired Shop shop;
+
+  @Test
+  void theCommittedCopyIsCurrent() throws IOException {
+    // Sorted, because the order of the routes and schemas depends on reflection.
+    String current =
+        JsonMapper.shared()
+            .writerWithDefaultPrettyPrinter()
+            .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+            .writeValueAsString(description());
+    if (Boolean.getBoolean("kabar.regenerate")) {
+      Files.writeString(COMMITTED, current + "\n");
+    }
+
+    assertThat(COMMITTED).as("Stale; run %s", REGENERATE).usingCharset(UTF_8).hasContent(current);
+  }
 
   @Test
   void theDocumentedExampleWorks() {
