@@ -62,6 +62,9 @@
 		<kabar.aot>false</kabar.aot>
 		<!-- True for a service: `java -jar` finds its libraries in the folder lib beside it -->
 		<kabar.executable>false</kabar.executable>
+		<!-- False for a service, so that `spring-boot:run -pl SERVICE -am` only compiles the modules that it needs -->
+		<spring-boot.run.skip>true</spring-boot.run.skip>
+		<coverage.agent/> <!-- set by the profile "coverage" -->
 		<!-- target/*-reports/CLASS-output.txt; LogOnFailure shows the end of it for a failed test -->
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<!-- Test JVMs are short-lived and mostly load classes, so these options favor startup time -->
@@ -114,6 +117,7 @@
 		<checker-qual.version>3.55.1</checker-qual.version>
 		<jspecify.version>1.0.1</jspecify.version>
 		<jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
+		<jacoco.version>0.8.15</jacoco.version>
 		<spotless.version>3.11.0</spotless.version>
 		<google-java-format.version>1.36.1</google-java-format.version>
 		<toolchains-plugin.version>3.2.0</toolchains-plugin.version>
@@ -443,7 +447,7 @@
 					<configuration>
 						<!-- unit tests alone: on the second run of the integration tests, on containers -->
 						<skip>${surefire.skip}</skip>
-						<argLine>${test.jvm.options}</argLine>
+						<argLine>${test.jvm.options} @{coverage.agent}</argLine>
 						<trimStackTrace>false</trimStackTrace>
 						<systemPropertyVariables>
 							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
@@ -456,7 +460,7 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-failsafe-plugin</artifactId>
 					<configuration>
-						<argLine>${test.jvm.options}</argLine>
+						<argLine>${test.jvm.options} @{coverage.agent}</argLine>
 						<trimStackTrace>false</trimStackTrace>
 						<systemPropertyVariables>
 							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
@@ -715,6 +719,39 @@
 							<execution>
 								<id>default-test</id>
 								<phase>none</phase>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- ./mvnw verify -Pcoverage writes MODULE/target/site/jacoco/index.html -->
+			<id>coverage</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.jacoco</groupId>
+						<artifactId>jacoco-maven-plugin</artifactId>
+						<version>${jacoco.version}</version>
+						<executions>
+							<execution>
+								<id>agent</id>
+								<goals>
+									<goal>prepare-agent</goal>
+								</goals>
+								<configuration>
+									<propertyName>coverage.agent</propertyName>
+									<includes>
+										<include>id.kabar.*</include>
+									</includes>
+								</configuration>
+							</execution>
+							<execution>
+								<id>report</id>
+								<goals>
+									<goal>report</goal>
+								</goals>
 							</execution>
 						</executions>
 					</plugin>

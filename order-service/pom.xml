@@ -15,6 +15,7 @@
 	<properties>
 		<start-class>id.kabar.orders.OrderServiceApplication</start-class>
 		<kabar.executable>true</kabar.executable>
+		<spring-boot.run.skip>false</spring-boot.run.skip>
 	</properties>
 
 	<dependencies>

@@ -9,13 +9,17 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +27,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Runs the README's commands, and then each guide's commands on the stack that they started. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReadmeIT {
 
   private static final Path GUIDES = Script.CHECKOUT.resolve("docs/guides");
@@ -39,6 +44,8 @@ class ReadmeIT {
           "KABAR_BUILD",
           "no");
 
+  private static final ServiceClient STUB = ServiceClient.of(URI.create("http://localhost:8089"));
+
   private static String receipt = "";
 
   /** Reads the receipt before the chaos scripts, because a killed stub loses the emails' text. */
@@ -50,11 +57,10 @@ class ReadmeIT {
     String commands = ShellBlocks.of(Script.CHECKOUT.resolve("README.md"));
     int chaos = commands.indexOf("chaos/");
     assertSucceeds(commands.substring(0, chaos), first);
-    ServiceClient stub = ServiceClient.of(URI.create("http://localhost:8089"));
     receipt =
         Kabar.patiently("the receipt")
             .until(
-                () -> stub.get("/__admin/inbox?address=sari@example.com").toString(),
+                () -> STUB.get("/__admin/inbox?address=sari@example.com").toString(),
                 inbox -> inbox.contains("INV/2026/0042"));
     assertSucceeds(commands.substring(chaos), second);
   }
@@ -73,6 +79,46 @@ class ReadmeIT {
   @MethodSource("guides")
   void commandsOfGuideSucceed(Path guide, @TempDir Path folder) throws Exception {
     assertSucceeds(ShellBlocks.of(GUIDES.resolve(guide)), folder);
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE) // it leaves the stack without notification-service
+  void serviceStartedByTheContributorsRecipeSendsEmails(@TempDir Path folder) throws Exception {
+    assertThat(Ports.isFree(5005)).as("the debugger's port is free").isTrue();
+    Path log = folder.resolve("recipe.log");
+    Process recipe = startRecipe(log);
+    try {
+      var whileRunning =
+          Kabar.patiently("the service that logs to " + log)
+              .atMost(Duration.ofMinutes(5))
+              .failFast(() -> assertThat(recipe.isAlive()).as(Files.readString(log)).isTrue());
+      whileRunning.until(() -> Ports.acceptsConnections(5005));
+
+      assertSucceeds(
+          """
+          curl localhost:8080/payments -H 'Content-Type: application/json' \
+            -d '{"orderNumber": "DEBUG-1", "customerEmail": "debug@example.com", "totalAmount": 100}'
+          """,
+          folder);
+
+      whileRunning.until(
+          () -> STUB.get("/__admin/inbox?address=debug@example.com").toString(),
+          inbox -> inbox.contains("DEBUG-1"));
+    } finally {
+      recipe.descendants().forEach(ProcessHandle::destroyForcibly);
+      recipe.destroyForcibly();
+    }
+  }
+
+  private static Process startRecipe(Path log) throws IOException {
+    String commands =
+        ShellBlocks.of(Script.CHECKOUT.resolve("CONTRIBUTING.md"))
+            .replace(" .kabar/", " \"$KABAR_DATA\"/");
+    var shell = new ProcessBuilder("sh", "-euc", commands).directory(Script.CHECKOUT.toFile());
+    shell.environment().putAll(ENVIRONMENT);
+    // Other tests of this build are using the classes, so Maven must not replace them.
+    shell.environment().put("MAVEN_ARGS", "-Dmaven.main.skip -Dmaven.resources.skip");
+    return shell.redirectErrorStream(true).redirectOutput(log.toFile()).start();
   }
 
   static List<Path> guides() throws IOException {

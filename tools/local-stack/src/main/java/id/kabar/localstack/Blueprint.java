@@ -94,7 +94,9 @@ final class Blueprint {
 
       @Override
       protected Map<String, String> environment() {
-        return Blueprint.this.environment(name, ports);
+        Map<String, String> environment = Blueprint.this.environment(name, ports);
+        stack.folder().writeEnvironment(name, environment);
+        return environment;
       }
 
       @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.Ports;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -11,7 +12,9 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
@@ -204,6 +207,24 @@ public record StackFolder(Path home) {
     } else if (issuer() == null) {
       with("issuer", TestIssuer::create);
     }
+  }
+
+  /** Writes an instance's variables to a file, with which a shell or an IDE can run it instead. */
+  void writeEnvironment(InstanceName name, Map<String, String> variables) {
+    var lines = new StringBuilder();
+    new TreeMap<>(variables).forEach((key, value) -> lines.append(key + "=" + quote(value) + "\n"));
+    with(
+        name.fileName() + ".env",
+        file -> {
+          Files.deleteIfExists(file);
+          Folders.writeSecret(file, lines.toString().getBytes(UTF_8));
+          return file;
+        });
+  }
+
+  /** Only where a shell needs quotes, because other readers of the file may keep them. */
+  private static String quote(String value) {
+    return value.matches("[\\w./:-]*") ? value : Programs.quoted(value);
   }
 
   /** Random, made once, readable by its owner alone. */

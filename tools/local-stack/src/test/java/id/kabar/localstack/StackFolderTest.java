@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,20 @@ class StackFolderTest {
     assertThat(
             PosixFilePermissions.toString(
                 Files.getPosixFilePermissions(folder.home().resolve("operator-password"))))
+        .isEqualTo("rw-------");
+  }
+
+  @Test
+  void environmentFileIsPrivateAndHasTheLatestVariablesInShellSyntax() throws IOException {
+    StackFolder folder = claimed("one");
+    InstanceName instance = Service.ORDER_SERVICE.number(1);
+
+    folder.writeEnvironment(instance, Map.of("EARLIER", "start"));
+    folder.writeEnvironment(instance, Map.of("URL", "http://localhost:1", "DIR", "/Sari's $shop"));
+
+    Path file = folder.home().resolve("order-service.env");
+    assertThat(file).hasContent("DIR='/Sari'\\''s $shop'\nURL=http://localhost:1\n");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
   }
 
