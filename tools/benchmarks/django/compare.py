@@ -26,6 +26,9 @@ BACKLOG = 1000
 # Kabar writes each email's outcome to its row a few seconds later, which must not slow the other variant.
 REST_SECONDS = 6
 
+# After a minute without a row, the pause between Kabar's polls has grown to its maximum of 1.5 seconds.
+IDLE_SECONDS = 70
+
 ITEMS = [(f"Café blend no. {number}", f"{number * 37 % 90 + 5}.50 €") for number in range(250)]
 TEXT = "".join(f"{name}: {price}\n" for name, price in ITEMS[:40])
 HTML = "".join(
@@ -89,6 +92,12 @@ def latency_millis(server: MailServer, backend: str) -> float:
     return seconds_from_commit(server, backend, 1) * 1000
 
 
+def idle_latency_millis(server: MailServer, backend: str) -> float:
+    # django-mailer's turn follows Kabar's, so its worker has been idle for at least as long.
+    time.sleep(IDLE_SECONDS + random.uniform(0, 1.5) if backend == KABAR else 0)
+    return latency_millis(server, backend)
+
+
 def print_row(title: str, server: MailServer, measure: Callable[[MailServer, str], float], rounds: int) -> None:
     pairs = [(measure(server, KABAR), measure(server, DJANGO_MAILER)) for _ in range(rounds)]
     cells = [f"{statistics.median(it):.0f} [{min(it):.0f}-{max(it):.0f}]" for it in zip(*pairs, strict=True)]
@@ -104,6 +113,7 @@ def main() -> None:
         print_row("Warm-up, emails per second", server, rate, 1)
         print_row("An instant server, emails per second", server, rate, 3)
         print_row("A lone email, ms", server, latency_millis, 21)
+        print_row("A lone email after an idle minute, ms", server, idle_latency_millis, 7)
         server.delay_seconds = 0.1
         print_row("A server that takes 100 ms, emails per second", server, rate, 3)
 
