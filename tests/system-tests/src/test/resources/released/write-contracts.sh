@@ -11,6 +11,7 @@ git show "$commit:notification-service/src/main/resources/id/kabar/notification/
 git show "$commit:docs/reference/cli.md" | awk '
   /^#/ { if (line) print line; line = sub(/^#+ kabar /, "") ? $0 : "" }
   line && /^\| `-/ && match($0, /--[a-z0-9-]+/) { line = line " " substr($0, RSTART, RLENGTH) }
+  line && sub(/^\[Common options[^ ]*/, "") { gsub(/[`,]/, ""); line = line $0 }
   END { if (line) print line }' >"tools/fault-testing/$released/$commit-commands.txt"
 
 git ls-tree -r --name-only "$commit" | grep -v /src/test/ |

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import id.kabar.oneserver.cli.CommandGroup;
 import id.kabar.oneserver.cli.HelpLayout;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,6 +33,9 @@ final class CliReference {
       """
           .formatted(REGENERATE);
 
+  /** An option is described only once if this many commands have it with the same description. */
+  private static final int COMMON_FROM = 5;
+
   private CliReference() {}
 
   static String markdown(CommandLine root) {
@@ -48,17 +52,39 @@ final class CliReference {
                 kabar.options().stream()
                     .sorted(Comparator.comparing(OptionSpec::longestName))
                     .map(CliReference::argument)));
+    List<CommandSpec> commands =
+        Stream.of(CommandGroup.values())
+            .flatMap(group -> group.commands(root).stream())
+            .flatMap(HelpLayout::withDescendants)
+            .map(CommandLine::getCommandSpec)
+            .toList();
+    List<String> common = commonRows(commands);
+    page.append("\n## Common options\n\nEach command below names those that it takes.\n")
+        .append(table("Option", common.stream()));
     page.append("\n## Exit codes\n")
         .append(
             table(
                 "Code",
                 kabar.usageMessage().exitCodeList().entrySet().stream()
                     .map(code -> row(code.getKey(), code.getValue()))));
-    Stream.of(CommandGroup.values())
-        .flatMap(group -> group.commands(root).stream())
-        .flatMap(HelpLayout::withDescendants)
-        .forEach(command -> page.append(section(command.getCommandSpec())));
+    commands.forEach(command -> page.append(section(command, common)));
     return page.toString();
+  }
+
+  private static List<String> commonRows(List<CommandSpec> commands) {
+    List<String> rows =
+        commands.stream().flatMap(CliReference::options).map(CliReference::argument).toList();
+    return rows.stream()
+        .filter(row -> Collections.frequency(rows, row) >= COMMON_FROM)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Stream<OptionSpec> options(CommandSpec command) {
+    return command.options().stream()
+        .filter(option -> !HelpLayout.isShared(option))
+        .sorted(Comparator.comparing(option -> option.names()[0]));
   }
 
   private static String summary(CommandLine command) {
@@ -67,21 +93,27 @@ final class CliReference {
         command.getCommandSpec().usageMessage().description()[0]);
   }
 
-  private static String section(CommandSpec command) {
+  private static String section(CommandSpec command, List<String> common) {
     List<String> aliases = HelpLayout.aliases(command);
-    Stream<ArgSpec> arguments =
-        Stream.concat(
-            command.positionalParameters().stream(),
-            command.options().stream()
-                .filter(option -> !HelpLayout.isShared(option))
-                .sorted(Comparator.comparing(option -> option.names()[0])));
+    Stream<String> ownRows =
+        Stream.concat(command.positionalParameters().stream(), options(command))
+            .map(CliReference::argument)
+            .filter(row -> !common.contains(row));
+    String commonNames =
+        options(command)
+            .filter(option -> common.contains(argument(option)))
+            .map(option -> "`" + option.longestName() + "`")
+            .collect(joining(", "));
     return (command.parent().parent() == null ? "\n## " : "\n### ")
         + command.qualifiedName()
         + "\n\n"
         + String.join(" ", command.usageMessage().description())
         + "\n"
         + (aliases.isEmpty() ? "" : "\nAliases: `" + String.join("`, `", aliases) + "`\n")
-        + table("Argument", arguments.map(CliReference::argument));
+        + table("Argument", ownRows)
+        + (commonNames.isEmpty()
+            ? ""
+            : "\n[Common options](#common-options): " + commonNames + "\n");
   }
 
   private static String argument(ArgSpec argument) {
