@@ -113,22 +113,22 @@ abstract class InnoDbContract extends LostKeyContract {
   }
 
   @Override
-  String script() {
+  public String script() {
     return "mysql.sql";
   }
 
   @Override
-  void administer(String sql) {
+  public void administer(String sql) {
     server.execute("shop", sql);
   }
 
   @Override
-  void setReadOnly(boolean readOnly) {
+  public void setReadOnly(boolean readOnly) {
     administer("set global read_only = " + readOnly);
   }
 
   @Override
-  void terminateKabarSessions() {
+  public void terminateKabarSessions() {
     server
         .execute("shop", "select id from information_schema.processlist where user = 'kabar'")
         .forEach(id -> administer("kill " + id));
@@ -136,12 +136,12 @@ abstract class InnoDbContract extends LostKeyContract {
 
   /** Also makes the collation ignore case. */
   @Override
-  void useLatin1() {
+  public void useLatin1() {
     shop.execute("alter table kabar_outbox convert to character set latin1");
   }
 
   @Override
-  long rowsRead(ShopConnection connection) {
+  public long rowsRead(ShopConnection connection) {
     return connection
         .sql("show session status like 'Handler_read%'")
         .query((row, _) -> row.getLong(2))
@@ -152,7 +152,7 @@ abstract class InnoDbContract extends LostKeyContract {
   }
 
   @Override
-  String idleTimeoutQuery() {
+  public String idleTimeoutQuery() {
     return "select @@wait_timeout";
   }
 }

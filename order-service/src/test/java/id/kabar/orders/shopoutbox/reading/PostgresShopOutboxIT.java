@@ -249,22 +249,22 @@ class PostgresShopOutboxIT extends LostKeyContract {
   }
 
   @Override
-  String script() {
+  public String script() {
     return "postgresql.sql";
   }
 
   @Override
-  void administer(String sql) {
+  public void administer(String sql) {
     shop.execute(sql);
   }
 
   @Override
-  void setReadOnly(boolean readOnly) {
+  public void setReadOnly(boolean readOnly) {
     admin.execute("alter role " + ROLE + " set default_transaction_read_only = " + readOnly);
   }
 
   @Override
-  void terminateKabarSessions() {
+  public void terminateKabarSessions() {
     admin.execute(
         "select pg_terminate_backend(pid, 10000) from pg_stat_activity where usename = '"
             + ROLE
@@ -272,12 +272,12 @@ class PostgresShopOutboxIT extends LostKeyContract {
   }
 
   @Override
-  void useLatin1() {
+  public void useLatin1() {
     assertThat(shop.texts("show server_encoding")).containsExactly("LATIN1");
   }
 
   @Override
-  long rowsRead(ShopConnection connection) {
+  public long rowsRead(ShopConnection connection) {
     connection.inTransaction(
         _ -> connection.sql("select pg_stat_force_next_flush()").query().listOfRows());
     return connection.inTransaction(
@@ -292,7 +292,7 @@ class PostgresShopOutboxIT extends LostKeyContract {
   }
 
   @Override
-  String idleTimeoutQuery() {
+  public String idleTimeoutQuery() {
     return "select setting::int / 1000 from pg_settings where name = 'idle_in_transaction_session_timeout'";
   }
 }
