@@ -98,7 +98,7 @@ class RequestedEmails {
   Recorded<AcceptedEmail> requestByRow(SendEmail request, RowOrigin row) {
     Recorded<AcceptedEmail> email = request(request, row, List.of());
     if (request.isSecret()) {
-      emails.addSecretRow(row.key(), secretExpiry(request, row, clock.instant()));
+      emails.addSecretRow(row.key().stored(), secretExpiry(request, row, clock.instant()));
     }
     return email.withEvent(email.value().eventId());
   }

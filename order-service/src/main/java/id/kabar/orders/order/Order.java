@@ -236,7 +236,7 @@ public class Order implements Persistable<UUID> {
   }
 
   public void placedBy(RowOrigin row) {
-    placedByRow = row.position().id();
+    placedByRow = row.key().id();
   }
 
   /**
@@ -257,7 +257,7 @@ public class Order implements Persistable<UUID> {
   private boolean hasWaited(RowOrigin row) {
     return placedByRow == null
         ? row.takenAt().isBefore(createdAt) && (!row.recovered() || paymentRecordedAt != null)
-        : requireNonNull(row.position().id()) < placedByRow;
+        : row.key().id() < placedByRow;
   }
 
   /** Whether a payment of this time is another one, such as a renewal, and no repeated report. */

@@ -116,18 +116,18 @@ public class RecoveryState {
   }
 
   /** Returns false if the server has changed, and so may lack what these rows have committed. */
-  public boolean recordApplied(String server, List<String> rowKeys, long shopTime) {
+  public boolean recordApplied(String server, List<RowKey> rowKeys, long shopTime) {
     return jdbc.sql(RecoverySql.APPLIED)
             .param("server", server)
-            .param("keys", rowKeys.toArray(String[]::new))
+            .param("keys", RowKey.storedArray(rowKeys))
             .param("shopTime", shopTime)
             .update()
         > 0;
   }
 
-  public Set<String> appliedAmong(List<String> rowKeys) {
+  public Set<String> appliedAmong(List<String> recordKeys) {
     return jdbc.sql(RecoverySql.KNOWN)
-        .param("keys", rowKeys.toArray(String[]::new))
+        .param("keys", recordKeys.toArray(String[]::new))
         .query((row, _) -> row.getString(1))
         .set();
   }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * A row of the shop's outbox. Its times reach the event's headers, and show notification-service
  * whether a lost server can have mailed it.
  *
- * @param key identifies the row across restores of the shop's database
  * @param takenAt no server has applied it earlier
  * @param takenAtIsReliable false if it is only an estimate, as for a shop that writes local time
  * @param recovered whether it was done, and this database had lost it
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param emailIds the ids of its email and of that event, if an erasure has left them in the row
  */
 public record RowOrigin(
-    String key,
+    RowKey key,
     Instant createdAt,
     Instant takenAt,
     boolean takenAtIsReliable,
@@ -55,10 +54,6 @@ public record RowOrigin(
   public RowOrigin withEmailIds(List<UUID> ids) {
     return new RowOrigin(
         key, createdAt, takenAt, takenAtIsReliable, recovered, timeIsNoEvidence, ids);
-  }
-
-  public RowPosition position() {
-    return RowPosition.of(key);
   }
 
   Map<String, String> headers() {

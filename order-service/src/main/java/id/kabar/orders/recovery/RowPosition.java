@@ -12,13 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record RowPosition(@Nullable Long id, long createdMs) {
 
-  /** The position of a row, whose key is ID@CREATED_MS. */
-  public static RowPosition of(String rowKey) {
-    int at = rowKey.indexOf('@');
-    return new RowPosition(
-        Long.valueOf(rowKey.substring(0, at)), Long.parseLong(rowKey.substring(at + 1)));
-  }
-
   /** The first position that neither of two rows follows. */
   public RowPosition orLater(RowPosition other) {
     return new RowPosition(

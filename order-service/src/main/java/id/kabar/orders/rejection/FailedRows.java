@@ -1,8 +1,10 @@
 package id.kabar.orders.rejection;
 
+import id.kabar.orders.recovery.RowKey;
+
 /** The table that holds the rows behind rejected reports. */
 public interface FailedRows {
 
   /** Deletes the row of this key, if it is still failed. */
-  void dismissByKey(String rowKey);
+  void dismissByKey(RowKey rowKey);
 }

@@ -6,6 +6,7 @@ import id.kabar.orders.api.PlainText;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.api.ValidBody;
+import id.kabar.orders.recovery.RowKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -87,7 +88,7 @@ class RejectedReportController {
   @PostMapping(path = "/{id}/handled", consumes = MediaType.APPLICATION_JSON_VALUE)
   RejectedReport markRejectedReportHandled(
       @PathVariable long id, @RequestBody(required = true) @ValidBody MarkHandled request) {
-    List<String> rowKeys = reports.rowsOf(id); // first, so that the check covers all of them
+    List<RowKey> rowKeys = reports.rowsOf(id); // first, so that the check covers all of them
     if (reports.needsOperator(id)) {
       throw Problem.CANNOT_BE_HANDLED.exception(
           "Only an email whose recipient is its only error can be marked as handled. An operator can dismiss this report with `kabar rejected --dismiss`.");
@@ -95,7 +96,7 @@ class RejectedReportController {
     return dismiss(id, rowKeys, request.requestedBy());
   }
 
-  private RejectedReport dismiss(long id, List<String> rowKeys, String operator) {
+  private RejectedReport dismiss(long id, List<RowKey> rowKeys, String operator) {
     rowKeys.forEach(rows::dismissByKey); // first: if this fails, the report stays open
     RejectedReport report =
         reports

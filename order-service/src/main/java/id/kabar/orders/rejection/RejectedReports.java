@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.recovery.RowKey;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
@@ -78,7 +79,7 @@ public class RejectedReports {
    *
    * @param rowKey null for a request
    */
-  public Added add(Report report, ProblemDetail problem, @Nullable String rowKey) {
+  public Added add(Report report, ProblemDetail problem, @Nullable RowKey rowKey) {
     Rejection rejection = Rejection.of(problem);
     log.warn(
         "Rejected the {} with HTTP {}: {}",
@@ -89,7 +90,7 @@ public class RejectedReports {
         statement(RejectedReportSql.RECORD, report)
             .param("problem", JsonMapper.shared().writeValueAsString(rejection))
             .param("address", report.customerDigest())
-            .param("row", rowKey)
+            .param("row", rowKey == null ? null : rowKey.stored())
             .query(
                 (row, _) ->
                     new Added(
@@ -112,7 +113,7 @@ public class RejectedReports {
    * @param created false if it repeated an earlier report
    * @param rowKey null for a request
    */
-  public void resolve(Report accepted, boolean created, @Nullable String rowKey) {
+  public void resolve(Report accepted, boolean created, @Nullable RowKey rowKey) {
     String ofOrder =
         accepted.orderId() == null
             ? RejectedReportSql.RESOLVE_BY_NUMBER
@@ -121,19 +122,19 @@ public class RejectedReports {
     // One round trip, because every accepted row runs both statements.
     statement(rowKey == null ? sql : RejectedReportSql.RELEASE_ROW + ";" + sql, accepted)
         .param("created", created)
-        .param("row", rowKey)
+        .param("row", rowKey == null ? null : rowKey.stored())
         .param("except", null)
         .update();
   }
 
   /** A report that other rows or requests share stays open for them. */
-  public void dismissRow(String rowKey) {
+  public void dismissRow(RowKey rowKey) {
     release(rowKey, null);
   }
 
-  private void release(String rowKey, @Nullable Long exceptReport) {
+  private void release(RowKey rowKey, @Nullable Long exceptReport) {
     jdbc.sql(RejectedReportSql.RELEASE_ROW)
-        .param("row", rowKey)
+        .param("row", rowKey.stored())
         .param("except", exceptReport)
         .update();
   }
@@ -178,25 +179,28 @@ public class RejectedReports {
     }
   }
 
-  public boolean hasRow(String rowKey) {
-    return jdbc.sql(RejectedReportSql.HAS_ROW).param("row", rowKey).query(Boolean.class).single();
+  public boolean hasRow(RowKey rowKey) {
+    return jdbc.sql(RejectedReportSql.HAS_ROW)
+        .param("row", rowKey.stored())
+        .query(Boolean.class)
+        .single();
   }
 
   /** The references of the emails that these failed rows request, by row key. */
-  public Map<String, String> referencesOf(List<String> rowKeys) {
+  public Map<RowKey, String> referencesOf(List<RowKey> rowKeys) {
     return jdbc
         .sql(RejectedReportSql.REFERENCES_OF_ROWS)
-        .param("rows", rowKeys.toArray(String[]::new))
-        .query((row, _) -> Map.entry(row.getString(1), row.getString(2)))
+        .param("rows", RowKey.storedArray(rowKeys))
+        .query((row, _) -> Map.entry(RowKey.parse(row.getString(1)), row.getString(2)))
         .list()
         .stream()
         .collect(toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
   }
 
-  List<String> rowsOf(long id) {
+  List<RowKey> rowsOf(long id) {
     return jdbc.sql(RejectedReportSql.ROWS_OF)
         .param("id", id)
-        .query((row, _) -> row.getString(1))
+        .query((row, _) -> RowKey.parse(row.getString(1)))
         .list();
   }
 

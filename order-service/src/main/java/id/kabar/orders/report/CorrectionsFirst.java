@@ -168,8 +168,8 @@ record CorrectionsFirst(
     RowPosition position =
         related.stream()
             .filter(other -> other.kind() != Kind.ORDER_OR_PAYMENT && row.follows(other))
-            .map(other -> RowPosition.of(other.key()))
-            .reduce(RowPosition.of(row.key()), RowPosition::orLater);
+            .map(other -> other.key().position())
+            .reduce(row.key().position(), RowPosition::orLater);
     return new CorrectionRow(row.key(), position, own.recovered(), row.isReaddressed());
   }
 

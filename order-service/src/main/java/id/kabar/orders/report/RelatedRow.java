@@ -1,6 +1,7 @@
 package id.kabar.orders.report;
 
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.rejection.Report;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -12,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param failedWith the {@link #addressHash} with which a correction has failed; otherwise 0
  */
 public record RelatedRow(
-    long id,
-    String key,
+    RowKey key,
     String orderNumber,
     Kind kind,
     Supplier<byte @Nullable []> payload,
@@ -24,6 +24,10 @@ public record RelatedRow(
     FAILED_CORRECTION,
     /** If it names another customer, the corrections after it may be that customer's. */
     ORDER_OR_PAYMENT
+  }
+
+  public long id() {
+    return key.id();
   }
 
   /** Negative, or 0 if the payload has no address. It is too short to identify a person. */
@@ -42,7 +46,7 @@ public record RelatedRow(
 
   /** An edited correction is also newer than those that have failed and were not edited. */
   boolean follows(RelatedRow other) {
-    return other.id < id
+    return other.id() < id()
         || (other.failedWith < 0 && other.failedWith == other.addressHash() && isReaddressed());
   }
 }

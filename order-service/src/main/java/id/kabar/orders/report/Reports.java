@@ -14,6 +14,7 @@ import id.kabar.orders.order.OrderNotFound;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.Warnings;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.recovery.RowOutcomeSql;
 import id.kabar.orders.rejection.RejectedReports;
@@ -141,7 +142,7 @@ public class Reports {
   }
 
   /** Closes the rejected report of a row that an operator has dismissed. */
-  public void dismiss(String rowKey) {
+  public void dismiss(RowKey rowKey) {
     rejected.dismissRow(rowKey);
     corrections.early().forget(rowKey);
   }
@@ -164,7 +165,7 @@ public class Reports {
    * Gives the failed row of a dispute its rejected report, if a restore has lost that. It needs the
    * address in the payload, or no correction could end the dispute.
    */
-  public void keepDisputed(String orderNumber, byte[] payload, String rowKey) {
+  public void keepDisputed(String orderNumber, byte[] payload, RowKey rowKey) {
     if (!rejected.hasRow(rowKey)) {
       ProblemDetail problem =
           Problem.ORDER_NUMBER_TAKEN.detail(
@@ -178,7 +179,7 @@ public class Reports {
   }
 
   /** Records a lost row that has no payload as a rejected report, and returns its error. */
-  public String rejectLost(String type, @Nullable String orderNumber, String rowKey) {
+  public String rejectLost(String type, @Nullable String orderNumber, RowKey rowKey) {
     String name = nameOf(type);
     return rejected
         .add(
@@ -212,7 +213,7 @@ public class Reports {
                   () -> type.useCase().apply(request, row.withEmailIds(read.emailIds())),
                   related);
           if (result.eventId() != null) {
-            jdbc.sql(RowOutcomeSql.ADD_ROW).params(result.eventId(), row.key()).update();
+            jdbc.sql(RowOutcomeSql.ADD_ROW).params(result.eventId(), row.key().stored()).update();
           }
           erased.forEach(address -> keepMatching(report, address));
           rejected.resolve(report, result.created(), row.key());

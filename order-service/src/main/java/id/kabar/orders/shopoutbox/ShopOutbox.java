@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowOutcomeSql;
 import id.kabar.orders.rejection.FailedRows;
 import id.kabar.orders.report.Reports;
@@ -10,7 +11,6 @@ import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.connection.SpareConnection;
 import id.kabar.orders.shopoutbox.table.Ascii;
-import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import jakarta.annotation.PreDestroy;
 import java.sql.ResultSet;
@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -70,8 +69,8 @@ public class ShopOutbox implements FailedRows {
       Instant createdAt,
       @Nullable String error) {
 
-    public String key() {
-      return Row.key(id, createdAt.toEpochMilli());
+    public RowKey key() {
+      return new RowKey(id, createdAt.toEpochMilli());
     }
   }
 
@@ -90,8 +89,6 @@ public class ShopOutbox implements FailedRows {
 
   /** Covers a burst of rows, and the delay of a row's last attempt. */
   private static final Duration GRACE = Duration.ofMinutes(1);
-
-  private static final Pattern ROW_KEY = Pattern.compile("\\d{1,18}@-?\\d+");
 
   /** However many requests arrive, they must not use up the shop's connections. */
   private final Semaphore connections = new Semaphore(2, true);
@@ -227,28 +224,25 @@ public class ShopOutbox implements FailedRows {
 
   /** Deletes a failed row and dismisses its rejected report. Returns whether there was one. */
   public boolean dismiss(long id) {
-    Optional<String> key = keyOfFailedRow(id);
+    Optional<RowKey> key = keyOfFailedRow(id);
     key.ifPresent(reports::dismiss); // first: if this fails, the row remains for another attempt
     return key.isPresent() && deleteFailedRow(id);
   }
 
   /** Deletes the row of a dismissed rejected report, if that very row is still failed. */
   @Override
-  public void dismissByKey(String rowKey) {
-    if (isEnabled() && ROW_KEY.matcher(rowKey).matches()) {
-      long id = Row.idOf(rowKey);
-      if (keyOfFailedRow(id).filter(rowKey::equals).isPresent()) {
-        deleteFailedRow(id);
-      }
+  public void dismissByKey(RowKey rowKey) {
+    if (isEnabled() && keyOfFailedRow(rowKey.id()).filter(rowKey::equals).isPresent()) {
+      deleteFailedRow(rowKey.id());
     }
   }
 
-  private Optional<String> keyOfFailedRow(long id) {
+  private Optional<RowKey> keyOfFailedRow(long id) {
     return inTransaction(
         (shop, _) ->
             shop.sql(ShopOutboxSql.FAILED_ROW)
                 .param("id", id)
-                .query((row, _) -> Row.key(id, row.getLong("created_ms")))
+                .query((row, _) -> new RowKey(id, row.getLong("created_ms")))
                 .optional());
   }
 

@@ -1,5 +1,6 @@
 package id.kabar.orders.report;
 
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowOrigin;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +20,6 @@ public final class GivenRows {
 
   public static RowOrigin withKey(String key) {
     Instant now = Instant.now();
-    return new RowOrigin(key, now, now, true, false, false, List.of());
+    return new RowOrigin(RowKey.parse(key), now, now, true, false, false, List.of());
   }
 }

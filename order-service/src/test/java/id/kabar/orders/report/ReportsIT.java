@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.Outcome.Accepted;
 import id.kabar.orders.report.Outcome.Early;
 import id.kabar.orders.report.Outcome.Rejected;
@@ -112,7 +113,7 @@ class ReportsIT {
     error(apply(3, "order", ORDER.replace("#@", "other-#@")));
     assertThat(error(apply(1, "cancellation", cancellation))).contains("another customer");
 
-    reports.dismiss(key(3));
+    reports.dismiss(new RowKey(3, createdMs));
 
     assertThat(apply(1, "cancellation", cancellation)).isEqualTo(ACCEPTED);
     assertThat(order().get("status").asString()).isEqualTo("CANCELLED");
@@ -151,7 +152,7 @@ class ReportsIT {
     assertThat(error(apply(4, "correction", correction("b")))).contains("another customer");
     assertThat(apply(5, "refund", REFUND)).isEqualTo(ACCEPTED);
 
-    reports.dismiss(key(2));
+    reports.dismiss(new RowKey(2, createdMs));
     assertThat(apply(3, "shipment", SHIPMENT)).isEqualTo(ACCEPTED);
   }
 
@@ -254,7 +255,7 @@ class ReportsIT {
     apply(1, "payment", ORDER);
     assertThat(kinds()).containsExactly("unknown");
 
-    reports.dismiss(key(2));
+    reports.dismiss(new RowKey(2, createdMs));
     assertThat(kinds()).isEmpty();
   }
 

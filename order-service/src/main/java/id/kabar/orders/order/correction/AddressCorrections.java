@@ -9,7 +9,7 @@ import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.repository.Repository;
 
-/** The stored corrections. */
+/** The stored corrections. Rows' keys are passed in their stored form. */
 interface AddressCorrections extends Repository<AddressCorrection, Long> {
 
   AddressCorrection save(AddressCorrection correction);

@@ -2,6 +2,7 @@ package id.kabar.orders.order.correction;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.recovery.RowPosition;
 
@@ -13,10 +14,10 @@ import id.kabar.orders.recovery.RowPosition;
  * @param readdressed whether it has failed with another address
  */
 public record CorrectionRow(
-    String key, RowPosition position, boolean recovered, boolean readdressed) {
+    RowKey key, RowPosition position, boolean recovered, boolean readdressed) {
 
   public static CorrectionRow of(RowOrigin row) {
-    return new CorrectionRow(row.key(), row.position(), row.recovered(), false);
+    return new CorrectionRow(row.key(), row.key().position(), row.recovered(), false);
   }
 
   long id() {
@@ -25,6 +26,6 @@ public record CorrectionRow(
 
   /** Whether an edit has made it newer than a row with a higher id. */
   boolean overtakesOthers() {
-    return id() != requireNonNull(RowPosition.of(key).id());
+    return id() != key.id();
   }
 }

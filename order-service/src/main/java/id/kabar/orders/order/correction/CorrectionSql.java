@@ -51,7 +51,10 @@ final class CorrectionSql {
                        and not by_request and is_later(row_id, created_ms, cast(:id as bigint), :createdMs))
       """;
 
-  /** A lost request has the key 0@TIME. Between two of them, that time decides. */
+  /**
+   * Keeps the newer of two early corrections. If both keys are {@code RowKey.ofLostRequest}, the
+   * times of the requests decide.
+   */
   static final String KEEP_EARLY =
       """
       insert into latest_correction as c (order_number, row_id, created_ms, address, reason, requested_by, applies_until, row_key)

@@ -1,5 +1,6 @@
 package id.kabar.orders.order.correction;
 
+import id.kabar.orders.recovery.RowKey;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,12 @@ public class EarlyCorrections {
       String address,
       @Nullable String reason,
       @Nullable String requestedBy,
-      boolean inTime) {}
+      boolean inTime) {
+
+    RowKey key() {
+      return RowKey.parse(rowKey);
+    }
+  }
 
   private final JdbcClient jdbc;
 
@@ -41,7 +47,7 @@ public class EarlyCorrections {
         .param("reason", correction.reason(), Types.VARCHAR)
         .param("requestedBy", correction.requestedBy(), Types.VARCHAR)
         .param("waitMs", wait.toMillis())
-        .param("rowKey", row.key())
+        .param("rowKey", row.key().stored())
         .update();
   }
 
@@ -50,21 +56,21 @@ public class EarlyCorrections {
   }
 
   /** The ids of those rows whose orders have taken their address. Each is returned only once. */
-  public List<Long> takenAmong(List<String> rowKeys) {
+  public List<Long> takenAmong(List<RowKey> rowKeys) {
     return jdbc.sql(CorrectionSql.TAKEN_BY_ORDERS)
-        .param("rowKeys", rowKeys.toArray(String[]::new))
+        .param("rowKeys", RowKey.storedArray(rowKeys))
         .query((row, _) -> row.getLong(1))
         .list();
   }
 
-  public void forget(String rowKey) {
+  public void forget(RowKey rowKey) {
     forget(rowKey, "");
   }
 
   /** The row may have been edited, because its number was mistyped. */
-  void forget(String rowKey, String exceptNumber) {
+  void forget(RowKey rowKey, String exceptNumber) {
     jdbc.sql(CorrectionSql.FORGET_ROW)
-        .param("rowKey", rowKey)
+        .param("rowKey", rowKey.stored())
         .param("except", exceptNumber)
         .update();
   }

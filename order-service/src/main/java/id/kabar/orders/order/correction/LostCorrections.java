@@ -6,6 +6,7 @@ import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Orders;
 import id.kabar.orders.recovery.ChangeType;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowPosition;
 import java.time.Clock;
 import java.time.Duration;
@@ -52,11 +53,10 @@ record LostCorrections(
             .findLockedById(lost.orderId())
             .or(() -> orders.findLockedByOrderNumber(number))
             .orElse(null);
-    if (order
-        == null) { // the number is not mistyped, so it waits long for the shop to report the order
-      // again
+    if (order == null) {
+      // The order existed, so its number is right. Wait for the shop to report it again.
       var position = new RowPosition(requireNonNullElse(lost.rowId(), 0L), lost.createdMs());
-      var row = new CorrectionRow("0@" + lost.at().toEpochMilli(), position, true, false);
+      var row = new CorrectionRow(RowKey.ofLostRequest(lost.at()), position, true, false);
       early.keep(number, correction, row, Duration.ofDays(30));
     } else if (order.isErased()
         || corrections.wasCorrectedAfter(
@@ -64,8 +64,8 @@ record LostCorrections(
       order.addFormerAddress(correction.address()); // the shop's rows may name it
     } else {
       order.correctAddress(correction.address());
-      // Also if nothing has changed: this entry lists the order, whose lost events may have another
-      // address.
+      // Saved even if the address is unchanged, because the order's lost events may have another
+      // one, and this entry makes notification-service look up the current address.
       corrections.save(new AddressCorrection(order.id(), correction, clock.instant()));
       corrections.confirm(order.id(), lost.at(), null, false);
       corrections.setPosition(number, lost.rowId(), lost.createdMs(), null);

@@ -9,6 +9,7 @@ import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowPosition;
 import java.time.Clock;
 import java.util.List;
@@ -76,14 +77,14 @@ public class OrderCorrections {
       String number, NewCorrection correction, CorrectionRow row, Runnable precondition) {
     Order order = orders.lock(new OrderSelector(null, number, null));
     EmailAddress address = correction.address();
-    boolean applied = corrections.wasApplied(order.id(), row.key());
+    boolean applied = corrections.wasApplied(order.id(), row.key().stored());
     if (applied && order.hasHad(address)) {
       early.forget(row.key());
       return new Recorded<>(order, false);
     }
     precondition.run();
     early.forget(row.key());
-    boolean outranked = corrections.isOutranked(number, row.key());
+    boolean outranked = corrections.isOutranked(number, row.key().stored());
     if (outranked && !applied && !row.readdressed()) {
       order.addFormerAddress(address); // the shop's other rows may name it
       return new Recorded<>(order, false).ignoring("customerEmail", OUTRANKED);
@@ -105,7 +106,7 @@ public class OrderCorrections {
   private RowPosition notBeforePrevious(String number, RowPosition position) {
     return corrections
         .position(number)
-        .map(RowPosition::of)
+        .map(stored -> RowKey.parse(stored).position())
         .map(position::orLater)
         .orElse(position);
   }
@@ -139,7 +140,7 @@ public class OrderCorrections {
                       NewCorrection.BY_ROW,
                       it.requestedBy(),
                       it.reason()),
-                  new CorrectionRow(it.rowKey(), RowPosition.of(it.rowKey()), true, false));
+                  new CorrectionRow(it.key(), it.key().position(), true, false));
               corrections.setPosition(number, it.rowId(), it.createdMs(), it.rowKey());
             });
   }
@@ -154,10 +155,10 @@ public class OrderCorrections {
     corrections.confirm(
         order.id(),
         clock.instant(),
-        row == null ? null : row.key(),
+        row == null ? null : row.key().stored(),
         row != null && row.recovered());
     if (row != null) {
-      corrections.markApplied(order.id(), row.key());
+      corrections.markApplied(order.id(), row.key().stored());
     }
     return changed;
   }
@@ -168,8 +169,8 @@ public class OrderCorrections {
   }
 
   /** Whether a correction row was applied, or superseded by a later correction or an erasure. */
-  public boolean isResolved(String orderNumber, String rowKey) {
-    return corrections.isResolved(orderNumber, rowKey);
+  public boolean isResolved(String orderNumber, RowKey rowKey) {
+    return corrections.isResolved(orderNumber, rowKey.stored());
   }
 
   /** The corrections of an order, oldest first. */

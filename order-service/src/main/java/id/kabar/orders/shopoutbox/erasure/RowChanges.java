@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.erasure;
 
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
 import id.kabar.orders.shopoutbox.table.Ascii;
@@ -23,7 +24,8 @@ record RowChanges(ErasableRows rows, Reports reports, AtomicInteger count, Set<O
 
   /** Blanks a row and makes it done. */
   boolean close(Stored row) {
-    reports.dismiss(Row.key(row.id(), row.createdAt())); // first: a blank row is not found again
+    // The report goes first, because a repeated erasure would not find a blank row.
+    reports.dismiss(new RowKey(row.id(), row.createdAt()));
     return blank(row, "done");
   }
 

@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.reading;
 
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.shopoutbox.table.Row;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,10 +17,7 @@ final class LargeRows {
 
   private final Map<Long, Known> rows = new HashMap<>();
 
-  /**
-   * @param key differs if a restored database has assigned the id again
-   */
-  private record Known(String key, @Nullable String orderNumber) {}
+  private record Known(RowKey key, @Nullable String orderNumber) {}
 
   void add(Row row, @Nullable String orderNumber) {
     if (rows.size() >= MAX_ROWS) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.RelatedRow.Kind;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
@@ -66,8 +67,7 @@ final class OpenCorrections {
         .map(
             it ->
                 new RelatedRow(
-                    it.id(),
-                    Row.key(it.id(), it.createdMs()),
+                    new RowKey(it.id(), it.createdMs()),
                     Ascii.unescape(requireNonNull(it.orderNumber())),
                     Kind.FAILED_CORRECTION,
                     () -> null,

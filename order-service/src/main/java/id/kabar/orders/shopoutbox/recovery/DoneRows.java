@@ -1,8 +1,8 @@
 package id.kabar.orders.shopoutbox.recovery;
 
 import id.kabar.orders.recovery.ChangeType;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
-import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,8 +29,13 @@ public final class DoneRows {
       return hasPayload && !ChangeType.ERASURE.equals(type);
     }
 
-    String key() {
-      return changeId == null ? Row.key(id, createdMs) : changeId;
+    RowKey key() {
+      return new RowKey(id, createdMs);
+    }
+
+    /** Its key in {@code applied_row}. Kabar's own rows are recorded by the id of their change. */
+    String recordKey() {
+      return changeId == null ? key().stored() : changeId;
     }
   }
 

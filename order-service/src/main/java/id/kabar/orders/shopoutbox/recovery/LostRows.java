@@ -4,6 +4,7 @@ import static id.kabar.orders.shopoutbox.connection.KabarUnavailable.inKabar;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
@@ -117,8 +118,9 @@ public final class LostRows {
   }
 
   private void reopenLost(ShopConnection shop, List<Done> rows) {
-    Set<String> known = inKabar(() -> state.appliedAmong(rows.stream().map(Done::key).toList()));
-    List<Done> lost = rows.stream().filter(row -> !known.contains(row.key())).toList();
+    Set<String> known =
+        inKabar(() -> state.appliedAmong(rows.stream().map(Done::recordKey).toList()));
+    List<Done> lost = rows.stream().filter(row -> !known.contains(row.recordKey())).toList();
     if (!lost.isEmpty()) {
       erasures.finish(shop); // a lost row would bring an erased person's data back
       lost.stream().filter(it -> it.changeId() != null).forEach(it -> addLostChange(shop, it));
@@ -133,8 +135,7 @@ public final class LostRows {
   private void addLostChange(ShopConnection shop, Done row) {
     String number = row.orderNumber();
     if (!row.hasPayload() && number != null) {
-      String key = Row.key(row.id(), row.createdMs());
-      inKabar(() -> reports.rejectLost("correction", Ascii.unescape(number), key));
+      inKabar(() -> reports.rejectLost("correction", Ascii.unescape(number), row.key()));
     }
     if (!row.hasPayload()) {
       runInKabar(state::recordExpiredRow);
@@ -180,7 +181,8 @@ public final class LostRows {
         shop.inTransaction(_ -> query.query(new DataClassRowMapper<>(Dispute.class)).list())) {
       String number = Ascii.unescape(row.orderNumber());
       byte[] payload = shop.inTransaction(_ -> startOfPayload(shop, row.id()));
-      runInKabar(() -> reports.keepDisputed(number, payload, Row.key(row.id(), row.createdMs())));
+      runInKabar(
+          () -> reports.keepDisputed(number, payload, new RowKey(row.id(), row.createdMs())));
     }
   }
 
@@ -201,7 +203,7 @@ public final class LostRows {
 
   /** Precedes the marks, so that a done row without a record is a lost one. */
   public void recordDone(List<Mark> marks, long now) {
-    List<String> keys = marks.stream().filter(Mark::isDone).map(mark -> mark.row().key()).toList();
+    List<RowKey> keys = marks.stream().filter(Mark::isDone).map(mark -> mark.row().key()).toList();
     if (!keys.isEmpty()) {
       requireSameServer(() -> state.recordApplied(comparedServer, keys, now));
       appliedSinceComparison = true;

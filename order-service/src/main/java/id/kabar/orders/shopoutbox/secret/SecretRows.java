@@ -1,12 +1,12 @@
 package id.kabar.orders.shopoutbox.secret;
 
 import id.kabar.orders.api.SecretBodies;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows;
 import id.kabar.orders.shopoutbox.table.Payload;
-import id.kabar.orders.shopoutbox.table.Row;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,8 +33,8 @@ public class SecretRows {
   /** A retry, which may replace the payload, changes {@code processedMs}. */
   record Version(long id, String status, long createdMs, long processedMs) {
 
-    String key() {
-      return Row.key(id, createdMs);
+    RowKey key() {
+      return new RowKey(id, createdMs);
     }
   }
 
@@ -55,27 +55,27 @@ public class SecretRows {
   }
 
   private boolean eraseDone(ShopConnection shop) {
-    Set<String> keys =
+    Set<RowKey> keys =
         KabarUnavailable.inKabar(
             () ->
                 kabar
                     .sql(SecretRowSql.EXPIRED)
                     .param(BATCH_SIZE)
-                    .query((row, _) -> row.getString(1))
+                    .query((row, _) -> RowKey.parse(row.getString(1)))
                     .set());
     if (keys.isEmpty()) {
       return false;
     }
-    String[] finished = shop.inTransaction(_ -> eraseDone(shop, keys)).toArray(String[]::new);
+    String[] finished = RowKey.storedArray(shop.inTransaction(_ -> eraseDone(shop, keys)));
     KabarUnavailable.inKabar(() -> kabar.sql(SecretRowSql.FINISH).param("keys", finished).update());
     return keys.size() == BATCH_SIZE && finished.length > 0;
   }
 
   /** Returns the keys without those of rows that are locked, or not marked yet. */
-  private static Set<String> eraseDone(ShopConnection shop, Set<String> keys) {
+  private static Set<RowKey> eraseDone(ShopConnection shop, Set<RowKey> keys) {
     List<Version> rows =
         shop.sql(SecretRowSql.BY_IDS)
-            .param("ids", keys.stream().map(Row::idOf).toList())
+            .param("ids", keys.stream().map(RowKey::id).toList())
             .query(Version.class)
             .list();
     List<Version> erased =
@@ -84,7 +84,7 @@ public class SecretRows {
             rows.stream()
                 .filter(row -> keys.contains(row.key()) && !row.status().equals("waiting"))
                 .toList());
-    Set<String> finished = new HashSet<>(keys);
+    Set<RowKey> finished = new HashSet<>(keys);
     rows.stream().filter(row -> !erased.contains(row)).map(Version::key).forEach(finished::remove);
     return finished;
   }

@@ -1,9 +1,7 @@
 package id.kabar.orders.shopoutbox.table;
 
-import static java.util.Objects.requireNonNull;
-
 import id.kabar.orders.api.TypedText;
-import id.kabar.orders.recovery.RowPosition;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.RelatedRow;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -35,17 +33,8 @@ public record Row(
   /** The due time of a row that is being recovered. */
   public static final long FIRST = -1;
 
-  /** Identifies the row even if a restored database assigns its id again. */
-  public static String key(long id, long createdAt) {
-    return id + "@" + createdAt;
-  }
-
-  public static long idOf(String key) {
-    return requireNonNull(RowPosition.of(key).id());
-  }
-
-  public String key() {
-    return key(id, createdAt);
+  public RowKey key() {
+    return new RowKey(id, createdAt);
   }
 
   /** A retried correction, or a row without a payload, keeps its number unless it names another. */
@@ -96,7 +85,6 @@ public record Row(
     return orderNumber == null || payload == null
         ? Optional.empty()
         : Optional.of(
-            new RelatedRow(
-                id, key(), Ascii.unescape(orderNumber), kind, payload, Math.min(waited, 0)));
+            new RelatedRow(key(), Ascii.unescape(orderNumber), kind, payload, Math.min(waited, 0)));
   }
 }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
-import id.kabar.orders.shopoutbox.table.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -226,12 +226,12 @@ interface ApplyingContract extends ShopOutboxSteps {
         .isTrue();
     assertThat(List.of(outbox().dismiss(2), outbox().dismiss(4), outbox().retry(4, null)))
         .containsExactly(true, false, false);
-    outbox().dismissByKey("3@1"); // the row that had this id before a restore
+    outbox().dismissByKey(new RowKey(3, 1)); // the row that had this id before a restore
     assertThat(outbox().retryAll()).isEqualTo(1);
     assertThat(drain()).containsExactly("done", "failed", "waiting");
     assertThat(events("A")).singleElement().asString().contains("中");
 
-    outbox().dismissByKey(Row.key(3, outbox().oldest(1).getFirst().createdAt().toEpochMilli()));
+    outbox().dismissByKey(new RowKey(3, outbox().oldest(1).getFirst().createdAt().toEpochMilli()));
     assertThat(outbox().backlog().failed()).isZero();
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
@@ -14,7 +15,6 @@ import id.kabar.orders.shopoutbox.connection.GivenHandshakes;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
-import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.testservers.Database;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,7 +104,7 @@ public abstract class ShopOutboxContract
     Answer<Object> observer =
         call -> {
           if (call.getMethod().getName().equals("dismiss")) {
-            beforeDismissal.accept(Row.idOf(call.getArgument(0)));
+            beforeDismissal.accept(call.<RowKey>getArgument(0).id());
           }
           if (!call.getMethod().getName().equals("apply")) {
             return delegate.answer(call);
@@ -113,8 +113,7 @@ public abstract class ShopOutboxContract
           if (json != null && json.length > real.maxPayloadBytes() + 1) {
             return new Outcome.Accepted(List.of("loaded beyond the limit"));
           }
-          String key = call.<RowOrigin>getArgument(2).key();
-          long id = Long.parseLong(key.substring(0, key.indexOf('@')));
+          long id = call.<RowOrigin>getArgument(2).key().id();
           Object outcome = interceptor.apply(id);
           outcome = outcome == null ? delegate.answer(call) : outcome;
           if (outcome instanceof Outcome.Accepted) {
