@@ -145,7 +145,7 @@ record CorrectionsFirst(
    * an earlier correction is not another customer's, even if the correction has failed.
    */
   private void applyWaiting(RowOrigin own, List<RelatedRow> related, List<EmailAddress> named) {
-    Set<Long> corrected = new HashSet<>();
+    Set<AddressHash> corrected = new HashSet<>();
     for (RelatedRow row : related) {
       try {
         if (row.kind() != Kind.ORDER_OR_PAYMENT) {

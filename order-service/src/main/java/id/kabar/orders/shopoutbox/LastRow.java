@@ -4,6 +4,7 @@ import id.kabar.orders.recovery.RowPosition;
 import id.kabar.orders.recovery.TableEnd;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.table.Ascii;
+import id.kabar.orders.shopoutbox.table.OpenCorrection;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.time.Clock;
@@ -12,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.DataClassRowMapper;
@@ -43,15 +43,11 @@ record LastRow(ShopOutbox outbox, Clock clock) implements TableEnd {
   }
 
   private static int clearFailedAddresses(ShopConnection shop, String number) {
-    record Open(long id, boolean failed, long waitedMs, @Nullable String orderNumber) {}
     String stored = Ascii.escape(number, Row.ORDER_NUMBER_LENGTH);
-    return shop
-        .sql(ShopOutboxSql.OPEN_CORRECTIONS)
-        .query(new DataClassRowMapper<>(Open.class))
-        .list()
-        .stream()
-        .filter(it -> !it.failed() && it.waitedMs() < 0 && Objects.equals(stored, it.orderNumber()))
-        .mapToInt(it -> shop.sql(ShopOutboxSql.CLEAR_FAILED_ADDRESS).param(it.id()).update())
+    return shop.sql(ShopOutboxSql.OPEN_CORRECTIONS).query(OpenCorrection.MAPPER).list().stream()
+        .filter(it -> !it.failed() && it.failedWith().isPresent())
+        .filter(it -> Objects.equals(stored, it.orderNumber()))
+        .mapToInt(it -> shop.sql(ShopOutboxSql.CLEAR_FAILED_ADDRESS).param(it.key().id()).update())
         .sum();
   }
 

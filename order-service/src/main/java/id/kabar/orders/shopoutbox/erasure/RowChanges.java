@@ -1,5 +1,7 @@
 package id.kabar.orders.shopoutbox.erasure;
 
+import static id.kabar.orders.shopoutbox.table.Schedule.AT_ONCE;
+
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.recovery.RowKey;
@@ -41,7 +43,9 @@ record RowChanges(ErasableRows rows, Reports reports, AtomicInteger count, Set<O
                             "number",
                             Ascii.escape(row.report().orderNumber(), Row.ORDER_NUMBER_LENGTH),
                             Types.VARCHAR)
-                        .param("due", row.isDone() ? row.dueAt() : status.equals("done") ? now : 0)
+                        .param(
+                            "due",
+                            row.isDone() ? row.dueAt() : status.equals("done") ? now : AT_ONCE)
                         .update()));
   }
 

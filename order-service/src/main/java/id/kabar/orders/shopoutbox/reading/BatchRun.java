@@ -9,6 +9,7 @@ import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.Schedule;
 import id.kabar.orders.shopoutbox.table.Taken;
 import id.kabar.support.logging.StackTraces;
 import java.time.Duration;
@@ -123,7 +124,7 @@ final class BatchRun {
 
   private void holdBehind(Row blocker, List<Row> rows) {
     for (Row row : rows) {
-      if (row.dueAt() <= clock.now()) {
+      if (row.schedule().isDue(clock.now())) {
         mark(clock.postpone(row, "Waits for row " + blocker.id() + " of the same order."));
       }
     }
@@ -157,7 +158,10 @@ final class BatchRun {
     }
   }
 
-  /** A lost row's mark is by the shop's clock, and is its creation unless that was implausible. */
+  /**
+   * A lost row counts as taken when it was created, by the shop's clock. If {@code LostRows} had to
+   * replace an implausible time of creation, the result is only an estimate.
+   */
   private RowOrigin originOf(Row row) {
     Taken taken = Objects.requireNonNull(row.taken());
     return new RowOrigin(
@@ -179,11 +183,9 @@ final class BatchRun {
     Stream<RelatedRow> orders =
         pending.stream()
             .filter(other -> other.isOrderOrPayment() && other.id() != row.id())
-            // Kabar accepted a recovered row before, so it names no other customer. If it failed
-            // this
-            // row, it would create the order with a later address, and its events would get new
-            // ids.
-            .filter(other -> !(row.isOrderOrPayment() && other.dueAt() == Row.FIRST))
+            // A recovering row was accepted before, so it cannot dispute this one. If it did, the
+            // order would start with a later address, and its events would get new ids.
+            .filter(other -> !(row.isOrderOrPayment() && other.isRecovering()))
             .flatMap(other -> other.as(RelatedRow.Kind.ORDER_OR_PAYMENT).stream());
     return Stream.concat(open.stream(), orders)
         .sorted(Comparator.comparingLong(RelatedRow::id))
@@ -205,9 +207,12 @@ final class BatchRun {
     return !row.isLost() && recovery.isSinceServerChange(Objects.requireNonNull(row.taken()).at());
   }
 
-  /** The repeats of a lost row wait behind it only if they share an order with it. */
+  /**
+   * A recovering row without an order is not postponed: only its schedule keeps it ahead of the
+   * rows that repeat it.
+   */
   private Result postponeForLock(Row row) {
-    if (row.orderNumber() != null || !row.holdsBackNewRows()) {
+    if (row.orderNumber() != null || !row.isRecovering()) {
       mark(
           clock.postpone(
               row, "The order is locked in Kabar's database. Kabar retries automatically."));
@@ -218,7 +223,7 @@ final class BatchRun {
   private Result postponeForOutage(Row row, Throwable failure) {
     outage = Fault.of(failure).detail();
     clock.fellBehind();
-    if (!row.holdsBackNewRows()) {
+    if (!row.isRecovering()) {
       mark(clock.postpone(row, "Kabar's database is unavailable. Kabar retries automatically."));
     }
     return Result.FAULTY;
@@ -226,7 +231,7 @@ final class BatchRun {
 
   private Result retryOrFail(Row row, Throwable failure) {
     boolean expired = clock.isExpired(row);
-    if (expired || row.postponedAt() == 0) {
+    if (expired || !(row.schedule() instanceof Schedule.Postponed)) {
       log.error(
           "Row {} of the shop's outbox failed unexpectedly",
           row.id(),

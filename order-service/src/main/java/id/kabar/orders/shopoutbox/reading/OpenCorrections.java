@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
-import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.RelatedRow.Kind;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.table.Ascii;
+import id.kabar.orders.shopoutbox.table.OpenCorrection;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.util.ArrayList;
@@ -16,8 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.DataClassRowMapper;
 
 /**
  * Finds the waiting and failed corrections in the whole table, without locks: applying one twice
@@ -25,28 +23,20 @@ import org.springframework.jdbc.core.DataClassRowMapper;
  */
 final class OpenCorrections {
 
-  private record Open(
-      long id,
-      long createdMs,
-      @Nullable Long processedMs,
-      boolean failed,
-      long waitedMs,
-      @Nullable String orderNumber) {}
-
   /** The {@link Row#sequence} of each waiting one, so that not every batch loads all payloads. */
-  private final Map<Open, Object> sequences = new HashMap<>();
+  private final Map<OpenCorrection, Object> sequences = new HashMap<>();
 
   /** Has at least the corrections of the given sequences, by order number. */
   Map<String, List<RelatedRow>> of(Set<Object> wanted, ShopConnection shop, WaitingRows rows) {
-    List<Open> open = read(shop);
+    List<OpenCorrection> open = read(shop);
     sequences.keySet().retainAll(Set.copyOf(open));
-    Map<Long, Open> toLoad =
+    Map<Long, OpenCorrection> toLoad =
         open.stream()
             .filter(
                 it ->
                     !it.failed()
                         && (!sequences.containsKey(it) || wanted.contains(sequences.get(it))))
-            .collect(toMap(Open::id, it -> it));
+            .collect(toMap(it -> it.key().id(), it -> it));
     List<RelatedRow> found = new ArrayList<>(failed(open));
     for (Row row : rows.read(List.copyOf(toLoad.keySet()))) {
       sequences.put(requireNonNull(toLoad.get(row.id())), row.sequence());
@@ -61,23 +51,21 @@ final class OpenCorrections {
     return failed(read(shop));
   }
 
-  private static List<RelatedRow> failed(List<Open> open) {
+  private static List<RelatedRow> failed(List<OpenCorrection> open) {
     return open.stream()
         .filter(it -> it.failed() && it.orderNumber() != null)
         .map(
             it ->
                 new RelatedRow(
-                    new RowKey(it.id(), it.createdMs()),
+                    it.key(),
                     Ascii.unescape(requireNonNull(it.orderNumber())),
                     Kind.FAILED_CORRECTION,
                     () -> null,
-                    it.waitedMs()))
+                    it.failedWith()))
         .toList();
   }
 
-  private static List<Open> read(ShopConnection shop) {
-    return shop.sql(ShopOutboxSql.OPEN_CORRECTIONS)
-        .query(new DataClassRowMapper<>(Open.class))
-        .list();
+  private static List<OpenCorrection> read(ShopConnection shop) {
+    return shop.sql(ShopOutboxSql.OPEN_CORRECTIONS).query(OpenCorrection.MAPPER).list();
   }
 }

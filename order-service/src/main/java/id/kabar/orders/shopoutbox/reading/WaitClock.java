@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.reading;
 
 import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.Schedule;
 import java.time.Duration;
 
 /**
@@ -54,8 +55,8 @@ final class WaitClock {
   }
 
   private long waited(Row row) {
-    return row.postponedAt() == 0
-        ? 0
-        : row.waited() + Math.max(0, now - Math.max(row.postponedAt(), keptUpSince));
+    return row.schedule() instanceof Schedule.Postponed last
+        ? last.waited() + Math.max(0, now - Math.max(last.postponedAt(), keptUpSince))
+        : 0;
   }
 }

@@ -1,6 +1,5 @@
 package id.kabar.orders.shopoutbox.reading;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import id.kabar.orders.report.Reports;
@@ -12,15 +11,12 @@ import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import id.kabar.orders.shopoutbox.table.Taken;
 import java.nio.ByteBuffer;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,11 +127,7 @@ final class WaitingRows {
       if (Fault.sqlCauses(failure).stream().noneMatch(Fault::isCausedByData)) {
         throw failure;
       }
-      return query(List.of(id), 0).stream()
-          .map(
-              row ->
-                  new Row(id, row.createdAt(), row.type(), null, 0, 0, 0, row.taken(), false, null))
-          .toList();
+      return query(List.of(id), 0).stream().map(Row::asUnreadable).toList();
     }
   }
 
@@ -151,7 +143,7 @@ final class WaitingRows {
           if (!large) {
             sizes.accept(result.getLong("size"));
           }
-          Row row = row(result, large, whole ? () -> start : () -> payload(id));
+          Row row = Row.decode(result, large, whole ? () -> start : () -> payload(id));
           if (bytes > 0 && start != null && start.length == bytes) {
             String orderNumber = orderNumberIn(start, id);
             if (orderNumber == null) {
@@ -169,7 +161,7 @@ final class WaitingRows {
         shop.sql(ShopOutboxSql.READ_LARGE).param("ids", ids),
         (result, _) -> {
           long id = result.getLong("id");
-          return row(result, true, () -> payload(id));
+          return Row.decode(result, true, () -> payload(id));
         });
   }
 
@@ -182,22 +174,6 @@ final class WaitingRows {
           }
         });
     return rows;
-  }
-
-  private static Row row(ResultSet result, boolean large, Supplier<byte @Nullable []> payload)
-      throws SQLException {
-    byte[] type = result.getBytes("type");
-    return new Row(
-        result.getLong("id"),
-        result.getLong("created_ms"),
-        type == null ? null : new String(type, UTF_8),
-        result.getString("order_number"),
-        result.getLong("due_ms"),
-        result.getLong("postponed_ms"),
-        result.getLong("waited_ms"),
-        Taken.parse(result.getString("warnings")),
-        large,
-        payload);
   }
 
   /** One byte more than the limit is enough to reject it. The workers share the connection. */

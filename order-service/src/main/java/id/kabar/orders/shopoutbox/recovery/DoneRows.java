@@ -16,7 +16,7 @@ public final class DoneRows {
 
   public record Done(
       long id,
-      long dueMs,
+      long doneAt,
       long createdMs,
       String type,
       @Nullable String orderNumber,
@@ -72,7 +72,7 @@ public final class DoneRows {
   /** Returns whether more rows may follow. */
   public boolean advancePast(List<Done> page) {
     if (!page.isEmpty()) {
-      due = page.getLast().dueMs();
+      due = page.getLast().doneAt();
       id = page.getLast().id();
     }
     return page.size() == PAGE_SIZE;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
@@ -13,7 +14,7 @@ import id.kabar.orders.shopoutbox.recovery.DoneRows.Done;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Payload;
-import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.Schedule;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import id.kabar.orders.shopoutbox.table.Taken;
 import java.sql.Types;
@@ -93,7 +94,7 @@ public final class LostRows {
     List<Done> page;
     do {
       page = shop.inTransaction(_ -> rows.page(shop, now + DAY));
-      olderVersion |= page.stream().anyMatch(row -> !row.recorded() && row.dueMs() > since);
+      olderVersion |= page.stream().anyMatch(row -> !row.recorded() && row.doneAt() > since);
       // A new installation on an old table would otherwise fail a week of rows.
       List<Done> recorded = page.stream().filter(Done::recorded).toList();
       List<Done> compared = recorded.stream().filter(row -> since > 0 || row.hasPayload()).toList();
@@ -153,9 +154,9 @@ public final class LostRows {
     return new MapSqlParameterSource("id", row.id())
         .addValue("status", error == null ? "waiting" : "failed")
         .addValue("error", error, Types.VARCHAR)
-        .addValue("due", error == null ? Row.FIRST : 0)
+        .addValue("due", error == null ? Schedule.BEFORE_NEW_ROWS : Schedule.AT_ONCE)
         .addValue(
-            "warnings", new Taken(Math.clamp(row.createdMs(), 0, row.dueMs()), true).stored());
+            "warnings", new Taken(Math.clamp(row.createdMs(), 0, row.doneAt()), true).stored());
   }
 
   /**
@@ -164,7 +165,7 @@ public final class LostRows {
   public void finish(ShopConnection shop, Set<Long> skipped) {
     if (recovering
         && skipped.containsAll(
-            shop.inTransaction(_ -> shop.dueIds(Row.FIRST, skipped.size() + 1)))) {
+            shop.inTransaction(_ -> shop.dueIds(Schedule.BEFORE_NEW_ROWS, skipped.size() + 1)))) {
       if (changes.repeatLost()) {
         erasures.retry(shop);
       }
@@ -176,7 +177,7 @@ public final class LostRows {
   /** Failed rows are not recovered, but these still withhold the later rows of their numbers. */
   private void keepDisputes(ShopConnection shop) {
     record Dispute(long id, long createdMs, String orderNumber) {}
-    var query = shop.sql(ShopOutboxSql.DISPUTES).param("mark", Mark.DISPUTE);
+    var query = shop.sql(ShopOutboxSql.DISPUTES).param("mark", AddressHash.DISPUTED.stored());
     for (Dispute row :
         shop.inTransaction(_ -> query.query(new DataClassRowMapper<>(Dispute.class)).list())) {
       String number = Ascii.unescape(row.orderNumber());
@@ -198,7 +199,7 @@ public final class LostRows {
 
   /** The time up to which rows are due. New rows wait, because they may repeat a lost one. */
   public long dueUntil(long now) {
-    return recovering ? Row.FIRST : now;
+    return recovering ? Schedule.BEFORE_NEW_ROWS : now;
   }
 
   /** Precedes the marks, so that a done row without a record is a lost one. */

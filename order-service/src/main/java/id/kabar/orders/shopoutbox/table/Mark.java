@@ -1,14 +1,17 @@
 package id.kabar.orders.shopoutbox.table;
 
+import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.Outcome;
-import id.kabar.orders.report.RelatedRow;
 import java.sql.Types;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 
-/** What is written to a row after an attempt. */
+/**
+ * What is written to a row after an attempt. {@link ShopOutboxSql} lists the meanings of the two
+ * numbers.
+ */
 public record Mark(
     Row row,
     String status,
@@ -20,51 +23,58 @@ public record Mark(
   /** The {@code error} of a row that an erasure has blanked. */
   public static final String ERASED = "erased";
 
-  /** The {@code waited_ms} of an order or payment whose number belongs to another customer. */
-  public static final long DISPUTE = Integer.MIN_VALUE;
+  /** The {@code waited_ms} of a done row that a recovery may apply again. */
+  private static final long RECOVERABLE = 1;
+
+  private static final long NOT_RECOVERABLE = 0;
 
   private static final int TEXT_LENGTH = 4000;
 
   public static Mark done(Row row, List<String> warnings, long now) {
     return new Mark(
-        row, "done", null, warnings.isEmpty() ? null : String.join("\n", warnings), now, 1);
+        row,
+        "done",
+        null,
+        warnings.isEmpty() ? null : String.join("\n", warnings),
+        now,
+        RECOVERABLE);
   }
 
   /** Done, without a payload from which a recovery could bring the person's data back. */
   public static Mark erased(Row row, List<String> warnings, long now) {
-    return new Mark(row, "done", ERASED, String.join("\n", warnings), now, 0);
+    return new Mark(row, "done", ERASED, String.join("\n", warnings), now, NOT_RECOVERABLE);
   }
 
-  /** Resets the schedule, so that setting the status is all that a retry needs. */
   public static Mark failed(Row row, String error) {
-    return new Mark(row, "failed", error, takenOf(row), 0, 0);
+    return failed(row, error, takenOf(row), AddressHash.NONE);
+  }
+
+  private static Mark failed(Row row, String error, @Nullable String taken, AddressHash address) {
+    return new Mark(row, "failed", error, taken, Schedule.AT_ONCE, address.stored());
   }
 
   /**
-   * A correction keeps what shows at its retry whether its address was edited.
+   * A correction keeps the hash of its address, so that its retry shows whether that was edited.
    *
    * @param neverApplied whether it cannot have caused an email, so that a retry is a first attempt
    */
   public static Mark rejected(
       Row row, Outcome.Rejected rejection, byte @Nullable [] payload, boolean neverApplied) {
-    long address = row.hasType("correction") ? RelatedRow.addressHash(payload) : 0;
-    return new Mark(
+    AddressHash address = row.hasType("correction") ? AddressHash.of(payload) : AddressHash.NONE;
+    return failed(
         row,
-        "failed",
         rejection.error(),
         neverApplied ? null : takenOf(row),
-        0,
-        rejection.dispute() ? DISPUTE : address);
+        rejection.dispute() ? AddressHash.DISPUTED : address);
   }
 
-  /**
-   * Keeps the sign of a dispute or of a correction's address, which only the payload could renew.
-   */
+  /** Keeps the hash of the earlier failure, which cannot be computed without the payload. */
   public static Mark withoutPayload(Row row) {
     String error = "The row no longer has a payload. Retry it with its payload, or dismiss it.";
-    return new Mark(row, "failed", error, takenOf(row), 0, Math.min(row.waited(), 0));
+    return failed(row, error, takenOf(row), row.failedWith());
   }
 
+  /** The wait replaces any address hash, because version 0.7.0 would read a hash as a wait. */
   public static Mark postponed(Row row, String reason, long dueAt, long waited) {
     return new Mark(row, "waiting", reason, takenOf(row), dueAt, waited);
   }

@@ -1,8 +1,13 @@
 package id.kabar.orders.shopoutbox.table;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.RelatedRow;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A waiting row. Times are epoch milliseconds of the shop's database.
  *
  * @param orderNumber as it is stored in the column {@code order_number}
- * @param postponedAt when Kabar last postponed it; 0 for a new or retried row
- * @param waited how much of the maximum wait was used by then
+ * @param failedWith what a retried row has kept from its failure
  * @param large whether the payload is too large to be applied beside others of its size
  * @param payload loads a large payload only when it is needed; null if the row cannot be read
  */
@@ -21,17 +25,36 @@ public record Row(
     long createdAt,
     @Nullable String type,
     @Nullable String orderNumber,
-    long dueAt,
-    long postponedAt,
-    long waited,
+    Schedule schedule,
+    AddressHash failedWith,
     @Nullable Taken taken,
     boolean large,
     @Nullable Supplier<byte @Nullable []> payload) {
 
   public static final int ORDER_NUMBER_LENGTH = 255;
 
-  /** The due time of a row that is being recovered. */
-  public static final long FIRST = -1;
+  /** Decodes a result of {@link ShopOutboxSql#READ} or {@link ShopOutboxSql#READ_LARGE}. */
+  public static Row decode(ResultSet result, boolean large, Supplier<byte @Nullable []> payload)
+      throws SQLException {
+    byte[] type = result.getBytes("type");
+    long waitedMs = result.getLong("waited_ms");
+    return new Row(
+        result.getLong("id"),
+        result.getLong("created_ms"),
+        type == null ? null : new String(type, UTF_8),
+        result.getString("order_number"),
+        Schedule.decode(result.getLong("due_ms"), result.getLong("postponed_ms"), waitedMs),
+        AddressHash.decode(waitedMs),
+        Taken.parse(result.getString("warnings")),
+        large,
+        payload);
+  }
+
+  /** This row without its payload and its order, so that it fails alone. */
+  public Row asUnreadable() {
+    var atOnce = new Schedule.New(Schedule.AT_ONCE);
+    return new Row(id, createdAt, type, null, atOnce, AddressHash.NONE, taken, false, null);
+  }
 
   public RowKey key() {
     return new RowKey(id, createdAt);
@@ -49,9 +72,8 @@ public record Row(
         createdAt,
         type,
         Ascii.escape(number, ORDER_NUMBER_LENGTH),
-        dueAt,
-        postponedAt,
-        waited,
+        schedule,
+        failedWith,
         taken,
         large,
         payload);
@@ -62,13 +84,13 @@ public record Row(
     return orderNumber == null ? id : orderNumber;
   }
 
+  /** Whether a lost server may have applied it. This stays true if it is postponed or fails. */
   public boolean isLost() {
     return taken != null && taken.lost();
   }
 
-  /** A lost row does so until it is postponed, because any new row may repeat it. */
-  public boolean holdsBackNewRows() {
-    return dueAt == FIRST;
+  public boolean isRecovering() {
+    return schedule instanceof Schedule.Recovering;
   }
 
   /** Whether other rows may be waiting for this one. */
@@ -85,6 +107,6 @@ public record Row(
     return orderNumber == null || payload == null
         ? Optional.empty()
         : Optional.of(
-            new RelatedRow(key(), Ascii.unescape(orderNumber), kind, payload, Math.min(waited, 0)));
+            new RelatedRow(key(), Ascii.unescape(orderNumber), kind, payload, failedWith));
   }
 }

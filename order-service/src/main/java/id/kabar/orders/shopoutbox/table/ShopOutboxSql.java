@@ -10,11 +10,17 @@ import id.kabar.orders.recovery.RowOutcomeSql;
  * <p>Rows are locked and written by primary key only. InnoDB would otherwise keep locks on entries
  * of the secondary index whose rows it skipped, and replicas would deadlock.
  *
- * <p>{@code due_ms} is 0 for a new or failed row, so a retried row is new. For a postponed row it
- * is the time of the next attempt, and for a done row the time of completion. It is -1 for a row
- * that is being recovered. A done row has {@code waited_ms} 1 if Kabar's database has recorded it,
- * which version 0.3.0 did not. For a failed correction it is the negative hash of its address, and
- * for a disputed order or payment {@link Mark#DISPUTE}.
+ * <p>The table belongs to the shop, so Kabar cannot add columns, and two of them have several
+ * meanings. {@link Row} decodes them, and {@link Mark} encodes them.
+ *
+ * <pre>
+ * row          due_ms                waited_ms
+ * new          0                     0, or after a retry the failure's AddressHash
+ * recovering   -1                    0
+ * postponed    the next attempt      the wait so far
+ * failed       0                     an AddressHash, which is 0 or negative
+ * done         when it became done   1 if recoverable; 0 if erased, or marked by 0.3.0
+ * </pre>
  */
 public final class ShopOutboxSql {
 

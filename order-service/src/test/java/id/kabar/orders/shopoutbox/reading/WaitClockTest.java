@@ -2,7 +2,9 @@ package id.kabar.orders.shopoutbox.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.shopoutbox.table.Schedule;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +14,16 @@ class WaitClockTest {
 
   private final WaitClock clock = new WaitClock(Duration.ofSeconds(10));
   private final Row row =
-      new Row(1, 0, "refund", "A", START + 1000, START, 4000, null, false, null);
+      new Row(
+          1,
+          0,
+          "refund",
+          "A",
+          new Schedule.Postponed(START + 1000, START, 4000),
+          AddressHash.NONE,
+          null,
+          false,
+          null);
 
   @Test
   void rowExpiresWhileTheReaderKeepsUp() {
