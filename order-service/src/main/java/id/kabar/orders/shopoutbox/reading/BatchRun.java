@@ -40,6 +40,12 @@ final class BatchRun {
   /** Then running rows are interrupted, well before the shop's database ends the session. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  /**
+   * @param marks a row without one stays as it is, for the next batch
+   * @param outage the error of Kabar's database, if that failed during the batch
+   */
+  record Applied(List<Mark> marks, @Nullable String outage) {}
+
   private enum Result {
     FINISHED,
     EARLY,
@@ -70,8 +76,7 @@ final class BatchRun {
     this.corrections = corrections;
   }
 
-  /** A row without a mark stays as it is, for the next batch. */
-  List<Mark> apply(List<Claim.Sequence> sequences, int workers) {
+  Applied apply(List<Claim.Sequence> sequences, int workers) {
     try (ExecutorService threads =
         Executors.newFixedThreadPool(workers, Thread.ofVirtual().factory())) {
       threads.invokeAll(
@@ -81,7 +86,7 @@ final class BatchRun {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return List.copyOf(marks.values());
+    return new Applied(List.copyOf(marks.values()), outage);
   }
 
   /**
@@ -95,11 +100,6 @@ final class BatchRun {
         sequences.stream()
             .filter(sequence -> !sequence.hasLargeRow())
             .<Runnable>map(sequence -> () -> apply(sequence)));
-  }
-
-  /** The message of a database that failed during this batch. */
-  Optional<String> outage() {
-    return Optional.ofNullable(outage);
   }
 
   private void apply(Claim.Sequence sequence) {

@@ -1,5 +1,7 @@
 package id.kabar.orders.shopoutbox.reading;
 
+import static java.util.stream.Collectors.toSet;
+
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
@@ -44,6 +46,11 @@ final class Claim {
    * @param smallRows whether its payloads are small on average
    */
   record Batch(List<Sequence> sequences, boolean backlog, boolean smallRows) {
+
+    /** The {@link Row#sequence} of each. */
+    Set<Object> orders() {
+      return sequences.stream().map(it -> it.rows().getFirst().sequence()).collect(toSet());
+    }
 
     List<Long> untaken() {
       return sequences.stream()

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Checks that the shop's outbox can be used, and that no row has failed or is late. */
 @Component
-record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, ShopOutboxReader reader)
+record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, ReaderLoop reader)
     implements Diagnostic {
 
   @Override

@@ -10,8 +10,7 @@ import org.springframework.stereotype.Component;
  * is {@code DOWN}: the API works without the shop's database.
  */
 @Component("shopOutboxHealthIndicator")
-record ShopOutboxHealth(ShopOutboxSettings settings, ShopOutboxReader reader)
-    implements HealthIndicator {
+record ShopOutboxHealth(ShopOutboxSettings settings, ReaderLoop reader) implements HealthIndicator {
 
   @Override
   public Health health() {

@@ -28,7 +28,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and marks the rows of one transaction. */
+/** Reads and marks the rows of one batch. */
 final class WaitingRows {
 
   private static final Logger log = LoggerFactory.getLogger(WaitingRows.class);
@@ -68,10 +68,16 @@ final class WaitingRows {
   /** The sizes of the payloads that any worker may take; large rows share one. */
   private LongSummaryStatistics sizes = new LongSummaryStatistics();
 
-  /**
-   * @param oneByOne whether each row gets its own statements, so that a failure affects no other
-   */
-  WaitingRows(ShopConnection shop, Reports reports, LargeRows largeRows, boolean oneByOne) {
+  static WaitingRows inBulk(ShopConnection shop, Reports reports, LargeRows largeRows) {
+    return new WaitingRows(shop, reports, largeRows, /* oneByOne= */ false);
+  }
+
+  /** Gives each row its own statements, so that its failure affects no other. */
+  static WaitingRows oneByOne(ShopConnection shop, Reports reports, LargeRows largeRows) {
+    return new WaitingRows(shop, reports, largeRows, /* oneByOne= */ true);
+  }
+
+  private WaitingRows(ShopConnection shop, Reports reports, LargeRows largeRows, boolean oneByOne) {
     this.shop = shop;
     this.reports = reports;
     this.largeRows = largeRows;
@@ -83,7 +89,7 @@ final class WaitingRows {
     return readWithOrderNumbers(ids, SMALL_PAYLOAD);
   }
 
-  /** The same for a batch, whose payloads come with their rows. */
+  /** Reads as many of the rows as fit into a batch, with their payloads. */
   Page readPage(List<Long> ids) {
     loadedBytes = 0;
     sizes = new LongSummaryStatistics();
@@ -248,7 +254,7 @@ final class WaitingRows {
         ShopOutboxSql.MARK, marks.stream().map(mark -> mark.parameters(keepPayloads)).toList());
   }
 
-  /** The same for the mark that precedes a row's first attempt. */
+  /** Marks the unlocked rows that are not yet taken. Returns the ids whose update was rejected. */
   List<Long> take(List<Long> ids, Taken mark) {
     return write(
         ShopOutboxSql.TAKE,

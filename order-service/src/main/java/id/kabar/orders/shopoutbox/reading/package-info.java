@@ -1,6 +1,6 @@
 /**
  * Polls the table and hands its rows to the package {@code report}. Start with {@code
- * ShopOutboxReader}, whose thread also runs the recovery and the pruning.
+ * ShopOutboxReader}; {@code ReaderLoop} runs it.
  */
 @NullMarked
 package id.kabar.orders.shopoutbox.reading;

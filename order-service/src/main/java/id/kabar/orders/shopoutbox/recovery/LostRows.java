@@ -9,6 +9,7 @@ import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import id.kabar.orders.shopoutbox.recovery.DoneRows.Done;
 import id.kabar.orders.shopoutbox.table.Ascii;
@@ -28,12 +29,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.stereotype.Component;
 
 /**
  * Lets the done rows that Kabar's database has lost wait again, ahead of all others. It compares at
  * the start and whenever that database's server has changed. Only the reader's thread uses it.
  */
-public final class LostRows {
+@Component
+public class LostRows {
 
   private static final Logger log = LoggerFactory.getLogger(LostRows.class);
 
@@ -50,6 +53,7 @@ public final class LostRows {
   private final long retention;
   private String comparedServer = "";
   private boolean recovering;
+  private boolean tableHasAllReports;
   private long comparedAt;
   private boolean appliedSinceComparison;
 
@@ -58,25 +62,40 @@ public final class LostRows {
       Reports reports,
       RowErasures erasures,
       ChangeRows changes,
-      Duration retention) {
+      ShopOutboxSettings settings) {
     this.state = state;
     this.reports = reports;
     this.erasures = erasures;
     this.changes = changes;
-    this.retention = retention.toMillis();
+    this.retention = settings.retention().toMillis();
   }
 
-  /** Precedes every batch. Returns whether the table has every report that Kabar may have lost. */
-  public boolean reopen(ShopConnection shop) {
+  /** Precedes every batch. A recovery does not wait for the rows that the reader skips. */
+  public void recover(ShopConnection shop, Set<Long> skipped) {
+    reopenAfterServerChange(shop);
+    finish(shop, skipped);
+  }
+
+  public boolean isRecovering() {
+    return recovering;
+  }
+
+  /** Whether the table has every report that Kabar may have lost. */
+  public boolean tableHasAllReports() {
+    return tableHasAllReports;
+  }
+
+  private void reopenAfterServerChange(ShopConnection shop) {
     while (true) {
       RecoveryState.Server server = inKabar(state::server);
       if (server.id().equals(comparedServer)) {
-        return server.tableHasAllReports();
+        tableHasAllReports = server.tableHasAllReports();
+        return;
       }
       state.noteServerChange();
       compare(shop, server);
       comparedServer = server.id();
-      recovering = true; // another instance may have reopened them
+      recovering = true; // another instance may have reopened lost rows
     }
   }
 
@@ -162,7 +181,7 @@ public final class LostRows {
   /**
    * Ends a recovery with the requested changes, once the lost rows have brought back their orders.
    */
-  public void finish(ShopConnection shop, Set<Long> skipped) {
+  private void finish(ShopConnection shop, Set<Long> skipped) {
     if (recovering
         && skipped.containsAll(
             shop.inTransaction(_ -> shop.dueIds(Schedule.BEFORE_NEW_ROWS, skipped.size() + 1)))) {

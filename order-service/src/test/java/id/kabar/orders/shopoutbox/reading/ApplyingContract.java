@@ -162,8 +162,8 @@ interface ApplyingContract extends ShopOutboxSteps {
     }
     acceptWithoutApplying();
 
-    List<ShopOutboxReader> replicas = List.of(reader(kabar()), reader(kabar()), reader(kabar()));
-    replicas.forEach(ShopOutboxReader::start);
+    List<ReadingInstance> replicas = List.of(reader(kabar()), reader(kabar()), reader(kabar()));
+    replicas.forEach(ReadingInstance::start);
 
     await().until(() -> outbox().backlog().waiting() == 0);
     assertThat(accepted()).hasSize(1200).doesNotHaveDuplicates();

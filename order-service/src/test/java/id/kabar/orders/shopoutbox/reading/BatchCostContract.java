@@ -63,7 +63,7 @@ interface BatchCostContract extends ShopOutboxSteps {
     insert("refund", "A", REFUND);
     insert("refund", "B", REFUND);
     Reports counted = Mockito.mock(Reports.class, AdditionalAnswers.delegatesTo(realReports()));
-    var rows = new WaitingRows(connection(), counted, new LargeRows(), false);
+    var rows = WaitingRows.inBulk(connection(), counted, new LargeRows());
 
     Claim.Batch batch =
         connection().inTransaction(now -> new Claim(connection(), rows, Set.of()).next(now));
@@ -94,15 +94,7 @@ interface BatchCostContract extends ShopOutboxSteps {
     insertMany(60, "email", "alone", STANDALONE_EMAIL + " ".repeat(100_000));
     acceptWithoutApplying();
     RowWorkers workers = Mockito.spy(workers());
-    use(
-        new ShopOutboxReader(
-            settings(kabar()),
-            recovery(),
-            reports(),
-            erasures(kabar()),
-            secrets(),
-            changes(),
-            workers));
+    use(reader(settings(kabar()), recovery(), workers));
 
     drain();
     insert("payment", "A", PAID);

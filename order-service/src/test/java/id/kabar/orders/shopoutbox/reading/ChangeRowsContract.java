@@ -67,6 +67,8 @@ abstract class ChangeRowsContract {
   @Autowired private Database orders;
   @Autowired private ShopOutboxSettings settings;
   @Autowired private ShopOutboxReader reader;
+  @Autowired private ReaderLoop loop;
+  @Autowired private Housekeeping housekeeping;
   @Autowired private ShopOutboxDiagnostic doctor;
   @Autowired private ChangeRows changes;
   @Autowired private RowErasures erasures;
@@ -91,7 +93,7 @@ abstract class ChangeRowsContract {
 
   @BeforeEach
   void createTable() throws IOException {
-    reader.stop();
+    loop.stop();
     administer("drop table if exists kabar_outbox");
     shop().execute(Files.readString(Path.of("../examples/sql", script())));
     administer("grant select, insert, update, delete on kabar_outbox to " + settings.username());
@@ -403,7 +405,7 @@ abstract class ChangeRowsContract {
     assertThat(api.post("/corrections", correction("A", "ani")).status()).isEqualTo(201);
     assertThat(api.post("/corrections", correction("B", "gone")).status()).isEqualTo(201);
     assertThat(requestErasure("gone", false).text("orders")).isEqualTo("1");
-    reader.writeChanges(connection);
+    housekeeping.writeChanges(connection);
     assertThat(view().get("keepsChanges").asBoolean()).isFalse();
     assertThat(list().get("recovering").asBoolean()).isFalse();
     assertThat(orders.columnsWith(prefix + "gone")).isEmpty();
@@ -854,7 +856,8 @@ abstract class ChangeRowsContract {
     erase("budi", false);
 
     shop().execute("update kabar_outbox set due_ms = due_ms - 2 * 86400000 - 1");
-    ReflectionTestUtils.setField(ReflectionTestUtils.getField(reader, "withPayload"), "due", 0L);
+    ReflectionTestUtils.setField(
+        ReflectionTestUtils.getField(housekeeping, "withPayload"), "due", 0L);
     keepHouse();
     assertThat(column("payload").subList(0, 3)).containsOnlyNulls();
     restore();
@@ -923,15 +926,14 @@ abstract class ChangeRowsContract {
   }
 
   private void drain() {
-    for (int polls = 0; reader.poll(connection).isZero(); polls++) {
+    for (int polls = 0; reader.poll(connection) == ShopOutboxReader.Poll.APPLIED; polls++) {
       assertThat(polls).as("polls").isLessThan(100);
     }
-    reader.writeChanges(connection);
+    housekeeping.writeChanges(connection);
   }
 
   private void keepHouse() {
-    ReflectionTestUtils.setField(reader, "nextHousekeeping", System.nanoTime());
-    ReflectionTestUtils.invokeMethod(reader, "keepHouse", connection);
+    loop.keepHouse(connection);
   }
 
   private void backUp() {

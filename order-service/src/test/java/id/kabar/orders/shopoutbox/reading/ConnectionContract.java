@@ -86,7 +86,7 @@ interface ConnectionContract extends ShopOutboxSteps {
   @Test
   default void readerLogsAnIncidentOnceAndRecovers(CapturedOutput log) {
     insert("payment", "A", PAID);
-    ShopOutboxHealth health = new ShopOutboxHealth(settings(kabar()), reader());
+    ShopOutboxHealth health = new ShopOutboxHealth(settings(kabar()), reader().loop());
     setReadOnly(true);
     try {
       reader().start();

@@ -117,7 +117,7 @@ interface CorrectionContract extends ShopOutboxSteps {
     expire();
     insert("payment", "A", PAID.replace("ani", named));
     drain();
-    reader().keepCorrectionsRejected(connection());
+    reader().housekeeping().keepCorrectionsRejected(connection());
 
     assertThat(drain()).containsExactly(status, status);
     assertThat(recipients("A")).isEqualTo(Stream.ofNullable(recipient).toList());
@@ -170,7 +170,7 @@ interface CorrectionContract extends ShopOutboxSteps {
     insert("correction", "A", correctionTo("budi").replace("}", ", \"unknown\": 1}"));
     drain();
     shop().execute("update kabar_outbox set created_at = '2036-01-01 00:00:00' where id = 2");
-    reader().keepCorrectionsRejected(connection());
+    reader().housekeeping().keepCorrectionsRejected(connection());
     if (newer.equals("row")) {
       insertDone("correction", "A", correctionTo("citra"));
     } else {
@@ -222,7 +222,7 @@ interface CorrectionContract extends ShopOutboxSteps {
     insert("payment", "A", PAID);
     assertThat(drain()).containsExactly("failed", "failed", "done");
     loseRejectedReports("A");
-    reader().keepCorrectionsRejected(connection());
+    reader().housekeeping().keepCorrectionsRejected(connection());
     assertThat(correctionFailed("A")).isTrue();
     assertThat(api().get("/corrected-orders").json().get("failedCorrections").toString())
         .contains(prefix() + "A");
@@ -236,7 +236,7 @@ interface CorrectionContract extends ShopOutboxSteps {
 
     assertThat(drain().getFirst()).isEqualTo("done");
     assertThat(recipients("A")).containsExactlyInAnyOrder("ani", recipient);
-    reader().keepCorrectionsRejected(connection());
+    reader().housekeeping().keepCorrectionsRejected(connection());
     assertThat(correctionFailed("A")).isFalse();
   }
 

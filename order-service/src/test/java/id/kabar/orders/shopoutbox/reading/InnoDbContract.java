@@ -65,7 +65,7 @@ abstract class InnoDbContract extends LostKeyContract {
   @Test
   void readerDoctorAndMetricsShareOneCountOfHandshakes() {
     Database untrusted = at("127.0.0.1", "ssl-mode=VERIFY_IDENTITY");
-    ShopOutboxReader reader = reader(untrusted);
+    ReadingInstance reader = reader(untrusted);
     long before = connections();
     reader.start();
     await().until(() -> reader.fault().isPresent());

@@ -28,7 +28,7 @@ abstract class LostKeyContract extends ShopOutboxContract {
     insert("payment", "A", PAID);
     reader.start();
     await().until(() -> column("status").equals(List.of("done")));
-    var health = new ShopOutboxHealth(settings(kabar), reader);
+    var health = new ShopOutboxHealth(settings(kabar), reader.loop());
 
     loseNumbering();
     loseKey();
@@ -129,11 +129,11 @@ abstract class LostKeyContract extends ShopOutboxContract {
         .update(
             "insert into shop_change (id, type, payload) values (gen_random_uuid(), 'kabar-erasure', '{}')");
 
-    reader.writeChanges(connection);
+    reader.housekeeping().writeChanges(connection);
     assertThat(column("type")).isEmpty();
 
     repair();
-    reader.writeChanges(connection);
+    reader.housekeeping().writeChanges(connection);
     assertThat(column("type")).contains("kabar-erasure");
   }
 

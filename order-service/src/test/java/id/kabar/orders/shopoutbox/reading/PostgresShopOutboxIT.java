@@ -78,7 +78,7 @@ class PostgresShopOutboxIT extends LostKeyContract {
   void worksThroughPgBouncerAndLeavesNoSettingBehind() {
     Database pooled = closing(PgBouncer.start(kabar, "transaction")).database();
     ShopConnection connection = closing(new ShopConnection(settings(pooled)));
-    ShopOutboxReader reader = reader(pooled);
+    ReadingInstance reader = reader(pooled);
 
     for (int i = 0; i < 8; i++) { // more often than the driver's threshold for prepared statements
       insert("payment", "O" + i, PAID);
@@ -124,7 +124,7 @@ class PostgresShopOutboxIT extends LostKeyContract {
   @Test
   void runningReaderNoticesRowLevelSecurityAndRecoversWithThePolicyThatItNames() {
     String policy = "create policy kabar on kabar_outbox to " + ROLE + " using (true)";
-    ShopOutboxReader reader = reader(kabar);
+    ReadingInstance reader = reader(kabar);
     insert("payment", "A", PAID);
     reader.start();
     await().until(() -> column("status").equals(List.of("done")));

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -209,10 +210,9 @@ interface RecoveryContract extends ShopOutboxSteps {
 
   @Test
   default void idleHousekeepingWritesNothingButNoticesALostServer() {
-    var lost =
-        new LostRows(recovery(), reports(), erasures(kabar()), changes(), Duration.ofDays(7));
+    var lost = new LostRows(recovery(), reports(), erasures(kabar()), changes(), settings(kabar()));
     String version = "select xmin::text from row_comparison";
-    lost.reopen(connection());
+    lost.recover(connection(), Set.of());
     String before = api().sql().queryForObject(version, String.class);
 
     lost.confirm(connection());
@@ -273,15 +273,7 @@ interface RecoveryContract extends ShopOutboxSteps {
     RecoveryState behind = Mockito.spy(recovery());
     Instant kabarsTime = Instant.now().minus(Duration.ofHours(2));
     Mockito.doReturn(kabarsTime.toEpochMilli()).when(behind).now();
-    use(
-        new ShopOutboxReader(
-            settings(kabar()),
-            behind,
-            reports(),
-            erasures(kabar()),
-            secrets(),
-            changes(),
-            workers()));
+    use(reader(settings(kabar()), behind, workers()));
 
     drain();
 

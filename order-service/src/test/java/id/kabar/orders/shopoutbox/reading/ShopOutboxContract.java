@@ -71,7 +71,7 @@ public abstract class ShopOutboxContract
   private volatile Function<Long, @Nullable Outcome> interceptor = _ -> null;
   private volatile Consumer<Long> beforeDismissal = _ -> {};
   private Reports reports;
-  ShopOutboxReader reader;
+  ReadingInstance reader;
   ShopConnection connection;
   ShopOutbox outbox;
   private String prefix;
@@ -202,7 +202,7 @@ public abstract class ShopOutboxContract
   }
 
   @Override
-  public ShopOutboxReader reader() {
+  public ReadingInstance reader() {
     return reader;
   }
 
@@ -247,7 +247,7 @@ public abstract class ShopOutboxContract
   }
 
   @Override
-  public void use(ShopOutboxReader reader) {
+  public void use(ReadingInstance reader) {
     this.reader = reader;
   }
 

@@ -16,6 +16,7 @@ import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
+import id.kabar.orders.shopoutbox.recovery.LostRows;
 import id.kabar.orders.shopoutbox.secret.SecretRows;
 import id.kabar.testservers.Database;
 import java.sql.Connection;
@@ -72,7 +73,7 @@ interface ShopOutboxSteps {
 
   ShopConnection connection();
 
-  ShopOutboxReader reader();
+  ReadingInstance reader();
 
   ShopOutbox outbox();
 
@@ -93,7 +94,7 @@ interface ShopOutboxSteps {
 
   void beforeEachDismissal(Consumer<Long> beforeDismissal);
 
-  void use(ShopOutboxReader reader);
+  void use(ReadingInstance reader);
 
   void use(ShopConnection connection);
 
@@ -141,7 +142,7 @@ interface ShopOutboxSteps {
 
   /** Polls until no row is due, and returns the statuses. */
   default List<String> drain() {
-    for (int polls = 0; reader().poll(connection()).isZero(); polls++) {
+    for (int polls = 0; reader().poll(connection()); polls++) {
       assertThat(polls).as("polls").isLessThan(100);
     }
     return column("status");
@@ -253,16 +254,25 @@ interface ShopOutboxSteps {
     return new RowErasures(settings(database), JdbcClient.create(api().sql()), reports());
   }
 
-  default ShopOutboxReader reader(Database database) {
+  default ReadingInstance reader(Database database) {
     return reader(settings(database));
   }
 
-  default ShopOutboxReader reader(ShopOutboxSettings settings) {
-    ShopOutboxReader replica =
-        new ShopOutboxReader(
-            settings, recovery(), reports(), erasures(kabar()), secrets(), changes(), workers());
-    closing(replica::stop);
-    return replica;
+  default ReadingInstance reader(ShopOutboxSettings settings) {
+    return reader(settings, recovery(), workers());
+  }
+
+  default ReadingInstance reader(
+      ShopOutboxSettings settings, RecoveryState state, RowWorkers workers) {
+    var outage = new KabarOutage();
+    RowErasures erasures = erasures(kabar());
+    var lost = new LostRows(state, reports(), erasures, changes(), settings);
+    var reader = new ShopOutboxReader(settings, reports(), state, lost, workers, outage);
+    var housekeeping =
+        new Housekeeping(settings, reports(), lost, erasures, secrets(), changes(), outage);
+    var loop = new ReaderLoop(settings, reader, housekeeping, state, outage);
+    closing(loop::stop);
+    return new ReadingInstance(loop, reader, housekeeping);
   }
 
   default RowWorkers workers() {
@@ -280,6 +290,6 @@ interface ShopOutboxSteps {
   }
 
   default List<Finding> doctor(Database database) {
-    return new ShopOutboxDiagnostic(settings(database), outbox(database), reader()).run();
+    return new ShopOutboxDiagnostic(settings(database), outbox(database), reader().loop()).run();
   }
 }

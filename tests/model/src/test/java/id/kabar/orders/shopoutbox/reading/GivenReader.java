@@ -4,7 +4,6 @@ import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /** The step of the reader's loop, which a test takes on its own thread. */
 public final class GivenReader {
@@ -13,10 +12,8 @@ public final class GivenReader {
 
   /** What the reader does after its first poll, and then every minute. */
   public static void keepHouse(BeanFactory service) {
-    ShopOutboxReader reader = service.getBean(ShopOutboxReader.class);
-    ReflectionTestUtils.setField(reader, "nextHousekeeping", System.nanoTime());
     try (var shop = new ShopConnection(service.getBean(ShopOutboxSettings.class))) {
-      ReflectionTestUtils.invokeMethod(reader, "keepHouse", shop);
+      service.getBean(ReaderLoop.class).keepHouse(shop);
       service.getBean(RowErasures.class).finish(shop); // leaves no work in the background
     }
   }
@@ -24,14 +21,14 @@ public final class GivenReader {
   /** What the reader does after each poll. */
   public static void writeChanges(BeanFactory service) {
     try (var shop = new ShopConnection(service.getBean(ShopOutboxSettings.class))) {
-      service.getBean(ShopOutboxReader.class).writeChanges(shop);
+      service.getBean(Housekeeping.class).writeChanges(shop);
     }
   }
 
   /** Applies one batch, and returns whether the reader would continue at once. */
   public static boolean poll(BeanFactory service) {
     try (var shop = new ShopConnection(service.getBean(ShopOutboxSettings.class))) {
-      return service.getBean(ShopOutboxReader.class).poll(shop).isZero();
+      return service.getBean(ShopOutboxReader.class).poll(shop) == ShopOutboxReader.Poll.APPLIED;
     }
   }
 }
