@@ -7,7 +7,8 @@ public interface TableEnd {
   RowPosition now();
 
   /**
-   * Keeps the order's waiting corrections from becoming the newest by an earlier edit. Never fails.
+   * Clears the address hashes of the order's waiting corrections, so that a row that was edited
+   * before this request does not win over it. Never fails.
    */
   void outrankRetries(String orderNumber);
 }

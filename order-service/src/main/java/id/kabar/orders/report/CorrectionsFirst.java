@@ -10,6 +10,7 @@ import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.order.correction.CorrectionRank;
 import id.kabar.orders.order.correction.CorrectionRow;
 import id.kabar.orders.order.correction.EarlyCorrections;
 import id.kabar.orders.order.correction.NewCorrection;
@@ -124,14 +125,17 @@ record CorrectionsFirst(
     for (RelatedRow row : related) {
       try {
         if (row.kind() == Kind.ORDER_OR_PAYMENT) {
-          return; // it may dispute the number, and applies the corrections after it itself
+          // That row may name another customer. It applies the later corrections at its turn.
+          return;
         } else if (row.kind() == Kind.WAITING_CORRECTION) {
           NewCorrection correction =
               read(row, CorrectAddress.class).toNewCorrection(NewCorrection.BY_ROW);
           early.keep(row.orderNumber(), correction, placed(row, own, related), wait);
           if (row.isReaddressed()
               && related.stream().anyMatch(it -> it.kind() == Kind.ORDER_OR_PAYMENT)) {
-            return; // the order would take a later correction first, and this row would replace it
+            // Otherwise the order would start with a later correction, and this edited row would
+            // then replace that newer address.
+            return;
           }
         }
       } catch (ErrorResponseException _) {
@@ -141,8 +145,10 @@ record CorrectionsFirst(
   }
 
   /**
-   * {@code named} collects the addresses of the orders and payments before each correction. That of
-   * an earlier correction is not another customer's, even if the correction has failed.
+   * Applies the waiting corrections by id. {@code named} collects the addresses of the orders and
+   * payments before each one, since another customer among them disputes the number. An address
+   * that an earlier correction has named is the same customer's, even if that correction has
+   * failed.
    */
   private void applyWaiting(RowOrigin own, List<RelatedRow> related, List<EmailAddress> named) {
     Set<AddressHash> corrected = new HashSet<>();
@@ -163,13 +169,10 @@ record CorrectionsFirst(
     }
   }
 
-  /** The shop's clock may have been set back since an earlier correction. */
   private static CorrectionRow placed(RelatedRow row, RowOrigin own, List<RelatedRow> related) {
-    RowPosition position =
-        related.stream()
-            .filter(other -> other.kind() != Kind.ORDER_OR_PAYMENT && row.follows(other))
-            .map(other -> other.key().position())
-            .reduce(row.key().position(), RowPosition::orLater);
+    List<RelatedRow> all =
+        related.stream().filter(it -> it.kind() != Kind.ORDER_OR_PAYMENT).toList();
+    RowPosition position = CorrectionRank.positionAmong(row, all);
     return new CorrectionRow(row.key(), position, own.recovered(), row.isReaddressed());
   }
 

@@ -1,5 +1,6 @@
 package id.kabar.orders.report;
 
+import id.kabar.orders.order.correction.CorrectionRank;
 import id.kabar.orders.recovery.RowKey;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,8 @@ public record RelatedRow(
     String orderNumber,
     Kind kind,
     Supplier<byte @Nullable []> payload,
-    AddressHash failedWith) {
+    AddressHash failedWith)
+    implements CorrectionRank.Unfinished {
 
   public enum Kind {
     WAITING_CORRECTION,
@@ -31,15 +33,13 @@ public record RelatedRow(
     return kind == Kind.FAILED_CORRECTION ? failedWith : AddressHash.of(payload.get());
   }
 
-  boolean isReaddressed() {
+  @Override
+  public boolean isReaddressed() {
     return failedWith.isPresent() && !failedWith.equals(AddressHash.of(payload.get()));
   }
 
-  /** An edited correction is also newer than those that have failed and were not edited. */
-  boolean follows(RelatedRow other) {
-    return other.id() < id()
-        || (other.failedWith.isPresent()
-            && other.failedWith.equals(other.addressHash())
-            && isReaddressed());
+  @Override
+  public boolean hasFailedAddress() {
+    return failedWith.isPresent() && failedWith.equals(addressHash());
   }
 }

@@ -41,7 +41,7 @@ public class EarlyCorrections {
     forget(row.key(), number);
     jdbc.sql(CorrectionSql.KEEP_EARLY)
         .param("number", number)
-        .param("id", row.id())
+        .param("id", row.position().id())
         .param("createdMs", row.position().createdMs())
         .param("address", correction.address().value())
         .param("reason", correction.reason(), Types.VARCHAR)

@@ -13,6 +13,7 @@ import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowPosition;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,7 +59,7 @@ public class OrderCorrections {
     Order order = orders.lock(selector);
     String number = order.orderNumber();
     RowPosition position =
-        number == null || end.id() == null ? end : notBeforePrevious(number, end);
+        number == null || end.id() == null ? end : end.orLater(latest(number).orElse(end));
     boolean changed = apply(order, correction, null);
     if (number != null && position.id() != null) {
       corrections.setPosition(number, position.id(), position.createdMs(), null);
@@ -68,8 +69,7 @@ public class OrderCorrections {
   }
 
   /**
-   * Applies a row once, unless a newer correction outranks it. A row that was edited to another
-   * address is a new correction.
+   * Applies a row once, if it {@linkplain CorrectionRank wins} over the order's latest correction.
    *
    * @param precondition throws to reject the row; a repeated row is not checked again
    */
@@ -78,37 +78,39 @@ public class OrderCorrections {
     Order order = orders.lock(new OrderSelector(null, number, null));
     EmailAddress address = correction.address();
     boolean applied = corrections.wasApplied(order.id(), row.key().stored());
-    if (applied && order.hasHad(address)) {
+    if (applied && order.hasHad(address)) { // a repeat
       early.forget(row.key());
       return new Recorded<>(order, false);
     }
     precondition.run();
     early.forget(row.key());
     boolean outranked = corrections.isOutranked(number, row.key().stored());
-    if (outranked && !applied && !row.readdressed()) {
-      order.addFormerAddress(address); // the shop's other rows may name it
-      return new Recorded<>(order, false).ignoring("customerEmail", OUTRANKED);
-    }
-    RowPosition position = notBeforePrevious(number, row.position());
-    boolean changed = apply(order, correction, row);
-    if (!outranked) {
-      corrections.setPosition(number, row.id(), position.createdMs(), null);
-    } else if (row.overtakesOthers()) {
-      corrections.setPosition(number, position.id(), position.createdMs(), null);
-    }
-    if ((outranked || row.overtakesOthers()) && !row.recovered()) {
-      addChange(order, correction); // a recovery would rank this row by its old id
+    var rank = new CorrectionRank(row, applied, outranked);
+    return rank.wins()
+        ? applyWinner(order, number, correction, rank)
+        : keepAsFormer(order, address);
+  }
+
+  private Recorded<Order> applyWinner(
+      Order order, String number, NewCorrection correction, CorrectionRank rank) {
+    Optional<RowPosition> next = rank.nextPosition(latest(number).orElse(rank.row().position()));
+    boolean changed = apply(order, correction, rank.row());
+    next.ifPresent(it -> corrections.setPosition(number, it.id(), it.createdMs(), null));
+    if (rank.needsChangeRow()) {
+      addChange(order, correction);
     }
     return new Recorded<>(order, changed);
   }
 
-  /** After a back-dated row, each of two corrections would otherwise be later than the other. */
-  private RowPosition notBeforePrevious(String number, RowPosition position) {
-    return corrections
-        .position(number)
-        .map(stored -> RowKey.parse(stored).position())
-        .map(position::orLater)
-        .orElse(position);
+  /** The address gets no email, but the shop's other rows may name it. */
+  private static Recorded<Order> keepAsFormer(Order order, EmailAddress address) {
+    order.addFormerAddress(address);
+    return new Recorded<>(order, false).ignoring("customerEmail", OUTRANKED);
+  }
+
+  /** The position of the order's latest correction. */
+  private Optional<RowPosition> latest(String number) {
+    return corrections.position(number).map(stored -> RowKey.parse(stored).position());
   }
 
   private void addChange(Order order, NewCorrection correction) {
