@@ -53,8 +53,11 @@ public class OrderEvents {
     return known;
   }
 
-  /** Called after the transition, so that a new order needs no update. */
-  public Recorded<Order> save(
+  /**
+   * Joins the caller's transaction. Call it after the order's transition, so that a new order needs
+   * only an insert; Hibernate updates an existing one.
+   */
+  public Recorded<Order> saveAndAppendToOutbox(
       Order order, Optional<? extends OrderEvent> event, Submission report) {
     if (order.isNew()) {
       orders.save(order);

@@ -66,7 +66,7 @@ public class OrderCancellations {
       return repeatedCancellation(order, report).ignoring("cancelledAt", BEFORE_PAYMENT);
     }
     return order.status() == OrderStatus.PAID
-        ? events.save(order, order.cancelPaid(request, silent, clock), report)
+        ? events.saveAndAppendToOutbox(order, order.cancelPaid(request, silent, clock), report)
         : cancelUnpaid(order, request, silent, report);
   }
 
@@ -75,7 +75,7 @@ public class OrderCancellations {
       Order order, Cancellation request, boolean silent, Submission report) {
     boolean again = !silent && events.idOf(order, OrderCancelled.class) != null;
     Recorded<Order> result =
-        events.save(
+        events.saveAndAppendToOutbox(
             order, order.cancel(request, silent || again, events.namespace(), clock), report);
     return again
         ? result.ignoring(

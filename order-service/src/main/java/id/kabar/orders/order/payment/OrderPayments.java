@@ -2,6 +2,7 @@ package id.kabar.orders.order.payment;
 
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.event.OrderCancelled;
+import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.order.Cancellation;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.NewOrder;
@@ -24,8 +25,8 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Places, revises and pays orders. A state change and its event are committed together or not at
- * all (K-2).
+ * Pays and places orders, with a transactional outbox: each public method is one transaction, so a
+ * change and its event are committed together or not at all (K-2).
  *
  * <p>A rejection precedes any change and does not roll back: under an Idempotency-Key, the
  * surrounding transaction stores it as the response.
@@ -44,6 +45,58 @@ public class OrderPayments {
     this.visible = visible;
     this.events = events;
     this.clock = clock;
+  }
+
+  public Recorded<Order> pay(UUID id, Payment payment, Submission report) {
+    return pay(visible.lockToPayOrCancel(id), payment, events.namespace(), report);
+  }
+
+  /** Pays the locked order and appends its event, in one transaction. */
+  private Recorded<Order> pay(Order order, Payment payment, UUID installation, Submission report) {
+    Optional<Cancellation> later = reopenFor(payment, order);
+    Optional<OrderPaid> event = order.pay(payment, installation, clock);
+    Recorded<Order> paid = events.saveAndAppendToOutbox(order, event, report);
+    later.ifPresent(cancellation -> cancelAgain(order, cancellation, report.origin()));
+    return paid;
+  }
+
+  /**
+   * Pays the order of the request's number, creating it if necessary. Of one that is already paid,
+   * a revision can only raise the refund limit.
+   */
+  public Recorded<Order> placeAndPay(NewOrder request, Payment payment, Submission report) {
+    UUID installation = events.namespace();
+    Recorded<Order> found = numbers.lockOrStart(request, report.origin(), null);
+    Order order = found.value();
+    if (!found.created()) {
+      order.requireSameAs(request, Mismatch.Subject.PAYMENT);
+      if (order.status() == OrderStatus.PAID) {
+        return revise(events.recorded(order, false, order.paymentEventId(), report), request);
+      }
+      if (request.revision() == null) {
+        order.takeDetails(request);
+      } else {
+        order.reviseForPayment(request, clock);
+      }
+    }
+    events.requirePublishable(order);
+    return pay(order, payment, installation, report);
+  }
+
+  /** Lets a payment with a revision pay a cancelled order. Returns any later cancellation. */
+  private Optional<Cancellation> reopenFor(Payment payment, Order order) {
+    Optional<Cancellation> later = order.changes().cancellationAfter(payment.revision());
+    if (payment.revision() != null) {
+      reopenIfCancelled(order);
+    }
+    return later;
+  }
+
+  /** A customer who was told that no payment is due learns that the paid order is cancelled. */
+  private void cancelAgain(Order order, Cancellation later, Origin origin) {
+    boolean silent = events.idOf(order, OrderCancelled.class) == null;
+    events.saveAndAppendToOutbox(
+        order, order.cancelPaid(later, silent, clock), new Submission(origin, null));
   }
 
   /** Places a pending order, which has no event. Its number must be new. */
@@ -76,7 +129,8 @@ public class OrderPayments {
       NewOrder request, Origin origin, @Nullable ErasedAddress first) {
     Recorded<Order> order = numbers.lockOrStart(request, origin, first);
     return order.created()
-        ? events.save(order.value(), Optional.empty(), new Submission(origin, null))
+        ? events.saveAndAppendToOutbox(
+            order.value(), Optional.empty(), new Submission(origin, null))
         : order;
   }
 
@@ -130,54 +184,8 @@ public class OrderPayments {
       }
     }
     events.requirePublishable(order);
-    return events.save(order, order.confirm(orderedAt, silent, events.namespace(), clock), report);
-  }
-
-  public Recorded<Order> pay(UUID id, Payment payment, Submission report) {
-    return pay(visible.lockToPayOrCancel(id), payment, events.namespace(), report);
-  }
-
-  /**
-   * If a later cancellation has overtaken the payment, the order stays cancelled. A customer who
-   * read that no payment is due then learns that the paid order is cancelled.
-   */
-  private Recorded<Order> pay(Order order, Payment payment, UUID installation, Submission report) {
-    Optional<Cancellation> later = order.changes().cancellationAfter(payment.revision());
-    if (payment.revision() != null) {
-      reopenIfCancelled(order);
-    }
-    Recorded<Order> paid = events.save(order, order.pay(payment, installation, clock), report);
-    if (later.isPresent()) {
-      boolean silent = events.idOf(order, OrderCancelled.class) == null;
-      events.save(
-          order,
-          order.cancelPaid(later.get(), silent, clock),
-          new Submission(report.origin(), null));
-    }
-    return paid;
-  }
-
-  /**
-   * Pays the order of the request's number, creating it if necessary. Of one that is already paid,
-   * a revision can only raise the refund limit.
-   */
-  public Recorded<Order> placeAndPay(NewOrder request, Payment payment, Submission report) {
-    UUID installation = events.namespace();
-    Recorded<Order> found = numbers.lockOrStart(request, report.origin(), null);
-    Order order = found.value();
-    if (!found.created()) {
-      order.requireSameAs(request, Mismatch.Subject.PAYMENT);
-      if (order.status() == OrderStatus.PAID) {
-        return revise(events.recorded(order, false, order.paymentEventId(), report), request);
-      }
-      if (request.revision() == null) {
-        order.takeDetails(request);
-      } else {
-        order.reviseForPayment(request, clock);
-      }
-    }
-    events.requirePublishable(order);
-    return pay(order, payment, installation, report);
+    return events.saveAndAppendToOutbox(
+        order, order.confirm(orderedAt, silent, events.namespace(), clock), report);
   }
 
   private void reopenIfCancelled(Order order) {

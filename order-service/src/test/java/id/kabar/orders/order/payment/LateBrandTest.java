@@ -52,7 +52,7 @@ class LateBrandTest {
     when(orders.findLockedByOrderNumber("1")).thenReturn(Optional.of(order));
     when(visible.lock(WITH_BRAND)).thenReturn(order);
     when(visible.lockToPayOrCancel(ID)).thenReturn(order);
-    when(events.save(any(), any(), any()))
+    when(events.saveAndAppendToOutbox(any(), any(), any()))
         .thenAnswer(call -> new Recorded<Order>(call.getArgument(0), true));
     when(events.recorded(any(), anyBoolean(), any(), any()))
         .thenAnswer(call -> new Recorded<Object>(call.getArgument(0), call.getArgument(1)));
