@@ -4,14 +4,14 @@
 
 declare(strict_types=1);
 
-use Kabar\SystemTests\Example;
+use Kabar\Mailer\Tests\Example;
 use Symfony\Component\Mailer\Transport;
 use Symfony\Component\Mime\Crypto\SMimeSigner;
 use Symfony\Component\Mime\Email;
 use Symfony\Component\Mime\Part\Multipart\AlternativePart;
 use Symfony\Component\Mime\Part\TextPart;
 
-$kabar = (require __DIR__ . '/symfony.php')->get('app.mailer');
+$kabar = (require dirname(__DIR__, 6) . '/integrations/php/tests/symfony.php')->get('app.mailer');
 $direct = Transport::fromDsn("smtp://127.0.0.1:$argv[1]");
 
 $write = function (string $name, array $headers = []): Email {

@@ -6,9 +6,9 @@ declare(strict_types=1);
 
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Mail;
-use Kabar\SystemTests\Receipt;
+use Kabar\Mailer\Tests\Receipt;
 
-$app = require __DIR__ . '/laravel.php';
+$app = require dirname(__DIR__, 6) . '/integrations/php/tests/laravel.php';
 echo "Laravel {$app->version()} on PHP " . PHP_VERSION . "\n";
 
 // The pauses let kills hit just before and just after the commit.

@@ -3,7 +3,6 @@ package id.kabar.systemtests;
 import static id.kabar.systemtests.Kabar.ORDER_SERVICE;
 import static id.kabar.systemtests.Kabar.patiently;
 import static id.kabar.systemtests.MailerPackages.run;
-import static id.kabar.systemtests.MailingShop.PHP;
 import static id.kabar.systemtests.MailingShop.PYTHON;
 import static id.kabar.systemtests.MailingShop.php;
 import static id.kabar.systemtests.MailingShop.python;
@@ -208,17 +207,12 @@ class MailTransportsIT {
     return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
   }
 
-  /** Each migration creates the table again, and the tests then use the second one. */
+  /** Laravel's migration creates the table again, and Django's accepts it. */
   private void runFrameworkTests(ExampleDatabase database) throws Exception {
     Map<String, String> environment = environment(database);
     database.owner().execute("drop table kabar_outbox");
-    run(environment, php(), PHP.resolve("migrate.php").toString());
-    database.owner().execute("drop table kabar_outbox");
-    run(environment, python(), PYTHON.resolve("migrate.py").toString());
-    for (String suite : List.of("laravel", "symfony")) {
-      run(environment, php(), "-r", PHPUNIT, "--", "-c", PHP.toString(), "--testsuite", suite);
-    }
-    run(environment, python(), "-m", "unittest", "discover", PYTHON.toString());
+    run(environment, php(), "-r", PHPUNIT, "--", "-c", "integrations/php");
+    run(environment, python(), "-m", "unittest", "discover", MailerPackages.DJANGO_TESTS.toString());
   }
 
   private Map<String, String> environment(ExampleDatabase database) {

@@ -13,6 +13,8 @@ import java.util.Map;
 /** The Django and PHP packages, built as the release builds them and installed into a folder. */
 record MailerPackages(Path folder) {
 
+  static final Path DJANGO_TESTS = Script.CHECKOUT.resolve("integrations/django/tests");
+
   /** Symfony Mailer comes from Debian, so Composer needs no registry. */
   private static final String APPLICATION =
       """
@@ -48,10 +50,10 @@ record MailerPackages(Path folder) {
     return new MailerPackages(folder);
   }
 
-  /** Returns the environment of the programs in src/test/php/mailer and src/test/python. */
+  /** Returns the environment of the packages' tests, and of the shops that share their setup. */
   Map<String, String> environment(String databaseUrl, Path caches) {
     return Map.of(
-        "PYTHONPATH", folder.resolve("site-packages").toString(),
+        "PYTHONPATH", folder.resolve("site-packages") + ":" + DJANGO_TESTS,
         "PYTHONDONTWRITEBYTECODE", "1",
         "SHOP_VENDOR", folder.resolve("vendor").toString(),
         "SHOP_FOLDER", caches.toString(),

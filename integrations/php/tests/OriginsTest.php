@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-namespace Kabar\SystemTests;
+namespace Kabar\Mailer\Tests;
 
 use Illuminate\Auth\Notifications\ResetPassword;
 use Illuminate\Mail\Events\MessageSent;

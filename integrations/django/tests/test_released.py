@@ -8,7 +8,6 @@ from email.message import MIMEPart
 from email.mime.image import MIMEImage
 from email.mime.text import MIMEText
 from email.utils import formataddr
-from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
@@ -21,7 +20,7 @@ import project
 from kabar_mail.fields import as_fields
 from outbox_case import MIB, ONE_MIB, OutboxCase, labels, new_address
 
-FILE = Path(__file__).parents[1] / "resources/released-transports/kabar_mail.py"
+FILE = project.TESTS / "released/kabar_mail.py"  # applications have copied it, so never edit it
 RELEASED = runpy.run_path(str(FILE), run_name="kabar_mail")["EmailBackend"]()
 
 

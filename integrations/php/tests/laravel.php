@@ -1,6 +1,6 @@
 <?php
 
-// Boots a Laravel application on DATABASE_URL, with the package that Composer has installed in SHOP_VENDOR.
+// Boots a Laravel application on DATABASE_URL.
 
 declare(strict_types=1);
 
@@ -12,12 +12,12 @@ use Illuminate\Http\Request;
 use Illuminate\Support\Facades\Facade;
 use Illuminate\Support\Facades\Route;
 use Illuminate\Support\ServiceProvider;
-use Kabar\SystemTests\User;
+use Kabar\Mailer\Laravel\KabarServiceProvider;
+use Kabar\Mailer\Tests\User;
 use Monolog\Handler\TestHandler;
 
-require_once 'Illuminate/autoload.php';
-require_once __DIR__ . '/Example.php';
-require_once getenv('SHOP_VENDOR') . '/autoload.php';
+require_once __DIR__ . '/autoload.php';
+class_exists(Application::class) || require_once 'Illuminate/autoload.php'; // Debian's package
 require_once __DIR__ . '/application.php';
 
 $app = new Application(getenv('SHOP_FOLDER'));
@@ -54,8 +54,10 @@ $app->instance('config', new Repository([
     'view' => ['paths' => [__DIR__ . '/views'], 'compiled' => getenv('SHOP_FOLDER')],
 ]));
 Facade::setFacadeApplication($app);
-$packages = new PackageManifest(new Filesystem(), dirname(getenv('SHOP_VENDOR')), $app->basePath('packages.php'));
-foreach (ServiceProvider::defaultProviders()->merge($packages->providers())->toArray() as $provider) {
+$providers = ($vendor = getenv('SHOP_VENDOR'))
+    ? (new PackageManifest(new Filesystem(), dirname($vendor), $app->basePath('packages.php')))->providers()
+    : [KabarServiceProvider::class];
+foreach (ServiceProvider::defaultProviders()->merge($providers)->toArray() as $provider) {
     $app->register($provider);
 }
 $app->boot();

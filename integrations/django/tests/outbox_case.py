@@ -1,4 +1,4 @@
-"""What the tests of integrations/django share. They leave their rows in the table, for Kabar to deliver."""
+"""What the tests share. They leave their rows in the table, where MailTransportsIT lets Kabar deliver them."""
 
 import email.message
 import email.policy
@@ -23,6 +23,7 @@ MIB = 1024 * 1024
 ONE_MIB = ("é" * 31 + "x\n") * (MIB // 64)  # Python encodes long lines slowly
 
 project.set_up()
+call_command("migrate", "kabar_mail", verbosity=0)
 
 
 def new_address() -> str:

@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-namespace Kabar\SystemTests;
+namespace Kabar\Mailer\Tests;
 
 use Closure;
 use Kabar\Mailer\Emails;
@@ -144,7 +144,7 @@ trait TableContract
     private function advanceTimers(int $seconds): void
     {
         clearstatcache();
-        foreach (glob(getenv('TMPDIR') . '/kabar-timer-*') as $file) {
+        foreach (glob(sys_get_temp_dir() . '/kabar-timer-*') as $file) {
             touch($file, filemtime($file) - $seconds);
         }
     }

@@ -4,7 +4,7 @@
 
 declare(strict_types=1);
 
-namespace Kabar\SystemTests;
+namespace Kabar\Mailer\Tests;
 
 use Illuminate\Bus\Queueable;
 use Illuminate\Contracts\Queue\ShouldQueue;

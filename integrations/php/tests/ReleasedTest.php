@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-namespace Kabar\SystemTests;
+namespace Kabar\Mailer\Tests;
 
 use App\Mail\KabarTransport as Released;
 use Closure;

@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-namespace Kabar\SystemTests;
+namespace Kabar\Mailer\Tests;
 
 use Closure;
 use Illuminate\Database\Schema\Blueprint;
@@ -36,9 +36,10 @@ final class LaravelTest extends LaravelCase
 
     public function testPasswordResetNotificationIsSecret(): void
     {
-        Schema::create('users', fn (Blueprint $table): array => [$table->id(), $table->string('email')]);
+        Schema::create('users', fn (Blueprint $table): array =>
+            [$table->temporary(), $table->id(), $table->string('email')]);
         Schema::create('password_reset_tokens', fn (Blueprint $table): array =>
-            [$table->string('email'), $table->string('token'), $table->dateTime('created_at')]);
+            [$table->temporary(), $table->string('email'), $table->string('token'), $table->dateTime('created_at')]);
         User::create(['email' => $this->to]);
 
         $this->assertSame(Password::RESET_LINK_SENT, Password::sendResetLink(['email' => $this->to]));

@@ -1,4 +1,4 @@
-"""Sets up a Django project on DATABASE_URL, with the settings of the backend's README. PYTHONPATH has the package."""
+"""Sets up a Django project on DATABASE_URL, with the settings of the backend's README."""
 
 import os
 import re
@@ -11,8 +11,8 @@ import django
 import pymysql
 from django.conf import settings
 
-CHECKOUT = Path(__file__).parents[5]
-LOGO = (CHECKOUT / "docs/images/receipt.png").read_bytes()
+TESTS = Path(__file__).parent
+LOGO = (TESTS / "logo.png").read_bytes()
 PDF = b"%PDF-1.7\n\xe2\xe3\xcf\xd3\n"
 DATE = "Sat, 14 Mar 2026 10:15:00 +0700"
 HAS_MAILERS = django.VERSION >= (6, 1) and "WITHOUT_MAILERS" not in os.environ
@@ -21,7 +21,7 @@ SQLITE = {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}
 
 
 def readme_block(marker: str) -> str:
-    blocks = re.findall(r"(?s)```python\n(.*?) *```", (CHECKOUT / "integrations/django/README.md").read_text())
+    blocks = re.findall(r"(?s)```python\n(.*?) *```", (TESTS.parent / "README.md").read_text())
     return next(dedent(block) for block in blocks if marker in block)
 
 
@@ -40,7 +40,9 @@ def readme_settings() -> dict[str, Any]:
 
 def set_up() -> None:
     pymysql.install_as_MySQLdb()  # conda-forge's mysqlclient cannot log in to MariaDB
-    url = urlsplit(os.environ["DATABASE_URL"])
+    url = urlsplit(os.environ.get("DATABASE_URL", ""))
+    if url.scheme not in ("postgresql", "mysql"):
+        raise SystemExit("Set DATABASE_URL to a scratch database: postgresql://USER:PASSWORD@HOST/NAME, or mysql://...")
     database = {
         "ENGINE": f"django.db.backends.{url.scheme}",
         "HOST": url.hostname,

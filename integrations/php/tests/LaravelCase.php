@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-namespace Kabar\SystemTests;
+namespace Kabar\Mailer\Tests;
 
 use Closure;
 use Illuminate\Mail\Message;
@@ -18,11 +18,6 @@ abstract class LaravelCase extends TestCase
 
     protected int $lastId;
     protected string $to;
-
-    public static function setUpBeforeClass(): void
-    {
-        require_once __DIR__ . '/laravel.php';
-    }
 
     protected function setUp(): void
     {

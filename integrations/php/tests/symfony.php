@@ -1,6 +1,6 @@
 <?php
 
-// Boots a Symfony application on DATABASE_URL, with the package in SHOP_VENDOR, and returns its container.
+// Boots a Symfony application on DATABASE_URL, and returns its container.
 
 declare(strict_types=1);
 
@@ -9,7 +9,7 @@ use Doctrine\DBAL\DriverManager;
 use Doctrine\DBAL\Tools\DsnParser;
 use Kabar\Mailer\Emails;
 use Kabar\Mailer\KabarMailerBundle;
-use Kabar\SystemTests\TemplateLabels;
+use Kabar\Mailer\Tests\TemplateLabels;
 use Symfony\Bundle\FrameworkBundle\FrameworkBundle;
 use Symfony\Bundle\TwigBundle\TwigBundle;
 use Symfony\Component\Config\Loader\LoaderInterface;
@@ -17,13 +17,15 @@ use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\ErrorHandler\BufferingLogger;
 use Symfony\Component\HttpKernel\Kernel;
 
-require_once getenv('SHOP_VENDOR') . '/autoload.php';
-require_once 'Doctrine/DBAL/autoload.php';
-require_once 'Symfony/Bundle/FrameworkBundle/autoload.php';
-require_once 'Symfony/Bundle/TwigBundle/autoload.php';
-require_once 'Symfony/Component/Console/autoload.php';
-require_once 'Symfony/Component/Mailer/autoload.php';
-require_once __DIR__ . '/Example.php';
+require_once __DIR__ . '/autoload.php';
+if (!class_exists(TwigBundle::class)) { // Debian's packages
+    class_exists(Composer\InstalledVersions::class) || require_once 'Composer/InstalledVersions.php';
+    require_once 'Doctrine/DBAL/autoload.php';
+    require_once 'Symfony/Bundle/FrameworkBundle/autoload.php';
+    require_once 'Symfony/Bundle/TwigBundle/autoload.php';
+    require_once 'Symfony/Component/Console/autoload.php';
+    require_once 'Symfony/Component/Mailer/autoload.php';
+}
 require_once __DIR__ . '/TemplateLabels.php';
 
 $_ENV['APP_SECRET'] = 'secret';

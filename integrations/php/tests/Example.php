@@ -2,14 +2,14 @@
 
 declare(strict_types=1);
 
-namespace Kabar\SystemTests;
+namespace Kabar\Mailer\Tests;
 
 /** The folder of the package, and data for its tests. */
 final class Example
 {
-    public const FOLDER = __DIR__ . '/../../../../../../integrations/php';
-    public const LOGO = self::FOLDER . '/../../docs/images/receipt.png';
-    public const RELEASED = __DIR__ . '/../../resources/released-transports/KabarTransport.php';
+    public const FOLDER = __DIR__ . '/..';
+    public const LOGO = __DIR__ . '/logo.png';
+    public const RELEASED = __DIR__ . '/released/KabarTransport.php'; // copied by applications; never edit it
     public const PDF = "%PDF-1.7\n\xE2\xE3\xCF\xD3\n";
 
     /** Returns the README's PHP block that starts with these words. */
