@@ -58,7 +58,7 @@ final class Alert
         return [
             (new Problem($code))->text(),
             __('"New order" emails are affected too, so look for new orders in WooCommerce > Orders.', 'kabar-emails'),
-            $this->flow->fallbackReason()
+            $code === 'stalled' || $this->flow->fallbackReason()
                 ? __('This page lists the affected emails:', 'kabar-emails')
                 : __('On this page, you can let WordPress send new emails meanwhile:', 'kabar-emails'),
         ];

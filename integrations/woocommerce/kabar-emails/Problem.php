@@ -26,7 +26,8 @@ final class Problem
 
     public static function bypassWarning(): string
     {
-        return __('If WordPress sends new emails, those that wait for Kabar will arrive after them.', 'kabar-emails');
+        return __('If WordPress sends new emails, those that wait for Kabar will arrive after them.', 'kabar-emails')
+            . ' ' . __('WordPress does not retry: if its mail server is down, new emails are lost.', 'kabar-emails');
     }
 
     public static function lostKey(): string

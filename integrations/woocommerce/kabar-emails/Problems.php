@@ -83,7 +83,8 @@ final class Problems
             $problems[] = new Problem('damaged', implode(', ', $damaged));
         }
         if ($outage = $this->flow->outage(Emails::LATE_SECONDS)) {
-            $offersBypass = !$this->flow->fallbackReason();
+            // WordPress may use the mail server that has stalled Kabar, and would lose each email.
+            $offersBypass = $outage[0] !== 'stalled' && !$this->flow->fallbackReason();
             $problems[] = new Problem($outage[0], orders: $orders['delayed'], offersBypass: $offersBypass);
             unset($orders['delayed']);
         }

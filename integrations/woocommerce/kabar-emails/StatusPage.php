@@ -202,6 +202,7 @@ final class StatusPage
         if ($this->site->awaitsTest()) {
             $this->text(__('Kabar takes over once you confirm that this test has arrived.', 'kabar-emails'));
         }
+        $this->text(__("Use an address outside your shop's domain, as your customers do.", 'kabar-emails'));
         $to = $this->test?->recipient ?: wp_get_current_user()->user_email;
         $this->form('test', 'email', __('Recipient', 'kabar-emails'), $to, __('Send a test email', 'kabar-emails'));
         if ($this->test) {

@@ -35,6 +35,19 @@ final class MoveCases extends CaseSet
         $this->expect([1, []], [count($this->mailbox()), $this->rows()]);
     }
 
+    protected function checkARowThatCannotBeDeletedGoesThroughWordPressOnly(): void
+    {
+        $this->crashAfterTheFirstRow('card', 'pay');
+        $this->sql('alter table {prefix}rows ' . self::NO_KEY);
+        $this->sql('update {prefix}rows set id = 0');
+        $this->request(function (): void {
+            add_filter('query', fn (string $sql): string => preg_replace('/^delete from \w+rows/', '$0_denied', $sql));
+            Story::sweep();
+        });
+        $this->repairOutbox();
+        $this->expect([5, ['done']], [count($this->mailbox()), $this->sql('select status from {prefix}rows')]);
+    }
+
     protected function checkAnInterruptedRowThatAnOlderKabarHasTaken(): void
     {
         $this->crashAfterTheFirstRow('card', 'pay');

@@ -35,6 +35,17 @@ final class OutageCases extends CaseSet
         $this->expect([self::STOPPED, self::RESUMED, self::STOPPED], $this->alertsAfter(16));
     }
 
+    protected function checkAMailServersOutageDoesNotOfferWordPress(): void
+    {
+        $this->step('pay');
+        $this->sql("update {prefix}rows set status = 'done'");
+        $this->alertsAfter(16);
+        $this->expectTexts(['notice-error', 'Kabar has them'], $notices = $this->notices());
+        $this->expectNoText('Let WordPress send', $notices);
+        $this->expectNoText('let WordPress send', $this->alerts()[0]['text']);
+        $this->expectTexts(['Let WordPress send', 'WordPress does not retry'], $this->statusPage());
+    }
+
     protected function checkAProvidersOutageEndsOnlyWithASentEmail(): void
     {
         $this->step('pay');
