@@ -42,8 +42,7 @@ record Databases(DataSource dataSource) {
   }
 
   /** Ends the read's transaction, because some pools would pass it on to the application. */
-  static boolean ask(DataSource database, ConnectionCallback<Boolean> question)
-      throws SQLException {
+  static <T> T ask(DataSource database, ConnectionCallback<T> question) throws SQLException {
     try (Connection connection = database.getConnection()) {
       try {
         return question.doInConnection(connection);

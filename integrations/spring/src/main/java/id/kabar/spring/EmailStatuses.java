@@ -70,7 +70,7 @@ public class EmailStatuses {
         "The table kabar_outbox lacks the column reference_digest. "
             + (dialect == Dialect.H2
                 ? "Create it with " + dialect.script("")
-                : "Run " + dialect.script("add-reference-"))
+                : "Run " + dialect.script("add-digest-"))
             + " from the starter's jar.");
   }
 

@@ -2,6 +2,7 @@ package id.kabar.spring;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ScriptException;
@@ -31,6 +32,14 @@ public final class KabarSchema {
       }
       throw failure;
     }
+  }
+
+  /** Returns every schema that has the table. In MySQL, a schema is a database. */
+  static List<String> locations(Connection connection) throws SQLException {
+    return Dialect.query(
+        connection,
+        "select table_schema from information_schema.tables where table_name = 'kabar_outbox'",
+        row -> row.getString(1));
   }
 
   static void initialize(DataSource database) throws SQLException {

@@ -1,6 +1,7 @@
 package id.kabar.spring;
 
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -16,6 +17,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.env.Environment;
 
 /** The beans that use the table, which direct mode does not need. */
 @Configuration(proxyBeanMethods = false)
@@ -26,11 +28,15 @@ import org.springframework.context.annotation.Role;
 final class OutboxConfiguration {
 
   private static final Log log = LogFactory.getLog(OutboxConfiguration.class);
+  private static final String MIGRATED_SCHEMAS =
+      "${spring.liquibase.default-schema:${spring.flyway.default-schema:"
+          + "${spring.flyway.schemas:${spring.flyway.schemas[0]:}}}}";
 
   /** Creates the table after the migrations, because Flyway rejects a schema that is not empty. */
   @Bean
   @DependsOnDatabaseInitialization
-  Databases kabarDatabases(KabarMailSettings settings, BeanFactory beans) throws SQLException {
+  Databases kabarDatabases(KabarMailSettings settings, BeanFactory beans, Environment environment)
+      throws SQLException {
     String name = settings.dataSource();
     var databases =
         new Databases(
@@ -47,12 +53,20 @@ final class OutboxConfiguration {
           case EMBEDDED -> inMemory;
           case NEVER -> false;
         };
-    if (initialize) {
+    if (initialize && !isInMigratedSchema(databases, environment)) {
       for (DataSource database : databases.byName().values()) {
         KabarSchema.initialize(database);
       }
     }
     return databases;
+  }
+
+  /** Kabar would not read a second table in another schema. Each tenant does need its own. */
+  private static boolean isInMigratedSchema(Databases databases, Environment environment)
+      throws SQLException {
+    String schema = environment.resolvePlaceholders(MIGRATED_SCHEMAS).split(",", 2)[0].strip();
+    var all = List.copyOf(databases.byName().values());
+    return all.size() == 1 && Databases.ask(all.get(0), KabarSchema::locations).contains(schema);
   }
 
   @Bean

@@ -1,14 +1,18 @@
 package id.kabar.spring;
 
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.util.ClassUtils;
 
 /** Stops the startup if the table is certainly missing after the application's migrations. */
@@ -16,7 +20,21 @@ final class TableCheck implements SmartInitializingSingleton {
 
   private static final Log log = LogFactory.getLog(TableCheck.class);
   private static final String LIQUIBASE = "liquibase.integration.spring.SpringLiquibase";
-  private static final Duration MIGRATION_TIMEOUT = Duration.ofMinutes(1);
+  private static final String CREATE_THE_TABLE =
+      """
+      Create the table in one of these ways:
+        - Liquibase: include id/kabar/spring/schema/changelog.xml.
+        - Flyway: call KabarSchema.create(context.getConnection()) in a Java migration.
+        - Without either, set kabar.mail.initialize-schema=always.
+      If another DataSource bean has the table, set kabar.mail.data-source to its name.
+      If the table is created later, set kabar.mail.check-table=false.
+      Tests can send without Kabar: set kabar.mail.direct=true.""";
+  private static final String SELECT_THE_SCHEMA =
+      """
+      The table is in %s, but a migration tool's default-schema does not apply to the application.
+      Add currentSchema=%s,public to spring.datasource.url and to Kabar's ORDERS_SHOP_OUTBOX_URL.
+      On MySQL and MariaDB, name that database in both URLs instead.
+      Only if that table belongs to another application, create your own, as the starter's README shows.""";
 
   private final Databases databases;
   private final ListableBeanFactory beans;
@@ -28,39 +46,13 @@ final class TableCheck implements SmartInitializingSingleton {
 
   @Override
   public void afterSingletonsInstantiated() {
-    int all = databases.byName().size();
-    List<String> missing = withoutTable();
-    if (missing.size() == all && hasAsynchronousLiquibase()) {
-      log.warn("The table kabar_outbox is missing; waiting up to a minute for Liquibase.");
-      Instant deadline = Instant.now().plus(MIGRATION_TIMEOUT);
-      while (missing.size() == all && Instant.now().isBefore(deadline)) {
-        pause();
-        missing = withoutTable();
-      }
-    }
-    if (missing.size() == all) {
-      throw new StartupFailure(
-          "The table kabar_outbox does not exist, so every email would fail.",
-          """
-          Create the table in one of these ways:
-            - Liquibase: include id/kabar/spring/schema/changelog.xml.
-            - Flyway: call KabarSchema.create(context.getConnection()) in a Java migration.
-            - Set kabar.mail.initialize-schema=always.
-          If another DataSource bean has the table, set kabar.mail.data-source to its name.
-          If the table is created later, set kabar.mail.check-table=false.
-          Tests can send without Kabar: set kabar.mail.direct=true.""");
-    }
-    if (!missing.isEmpty()) {
-      log.warn("Emails will fail in the databases " + missing + ", which lack kabar_outbox.");
-    }
-  }
-
-  private List<String> withoutTable() {
     List<String> missing = new ArrayList<>();
+    Set<String> schemas = new TreeSet<>();
     for (var database : databases.byName().entrySet()) {
       try {
-        if (!Databases.ask(database.getValue(), KabarSchema::exists)) {
+        if (!findsTable(database.getValue())) {
           missing.add(database.getKey());
+          schemas.addAll(Databases.ask(database.getValue(), KabarSchema::locations));
         }
       } catch (SQLException | RuntimeException failure) {
         // The role may only be able to insert.
@@ -69,22 +61,44 @@ final class TableCheck implements SmartInitializingSingleton {
                 .formatted(database.getKey(), failure));
       }
     }
-    return missing;
-  }
-
-  /** JHipster's class, which many projects have copied, does not reveal when it has finished. */
-  private boolean hasAsynchronousLiquibase() {
-    return ClassUtils.isPresent(LIQUIBASE, null)
-        && beans.getBeanProvider(ClassUtils.resolveClassName(LIQUIBASE, null)).stream()
-            .anyMatch(bean -> bean.getClass().getSimpleName().contains("Async"));
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(500);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while waiting for kabar_outbox", interrupted);
+    if (missing.size() == databases.byName().size()) {
+      String schema = schemas.size() == 1 ? schemas.iterator().next() : "SCHEMA";
+      report(schemas.isEmpty() ? CREATE_THE_TABLE : SELECT_THE_SCHEMA.formatted(schemas, schema));
+    } else if (!missing.isEmpty()) {
+      log.warn("Emails will fail in the databases " + missing + ", which lack kabar_outbox.");
     }
+  }
+
+  private boolean findsTable(DataSource database) throws SQLException {
+    return Databases.ask(
+        database,
+        first ->
+            KabarSchema.exists(first)
+                && (!needsSecondConnection(database)
+                    || Databases.ask(database, KabarSchema::exists)));
+  }
+
+  /** Liquibase leaves its default schema selected on one of the pool's connections. */
+  private boolean needsSecondConnection(DataSource database) {
+    return liquibase().stream()
+            .anyMatch(bean -> new BeanWrapperImpl(bean).getPropertyValue("defaultSchema") != null)
+        && beans.getBeanProvider(DataSourcePoolMetadataProvider.class).stream()
+            .map(provider -> provider.getDataSourcePoolMetadata(database))
+            .noneMatch(pool -> pool != null && Objects.equals(pool.getMax(), 1));
+  }
+
+  /** A failure would close the pool under JHipster's Liquibase, whose lock would then remain. */
+  private void report(String fix) {
+    String problem = "The application does not find the table kabar_outbox, so its emails fail.";
+    if (liquibase().stream().noneMatch(bean -> bean.getClass().getSimpleName().contains("Async"))) {
+      throw new StartupFailure(problem, fix);
+    }
+    log.warn(problem + " Liquibase may still be creating it. Otherwise:\n" + fix);
+  }
+
+  private List<?> liquibase() {
+    return ClassUtils.isPresent(LIQUIBASE, null)
+        ? beans.getBeanProvider(ClassUtils.resolveClassName(LIQUIBASE, null)).stream().toList()
+        : List.of();
   }
 }

@@ -11,6 +11,7 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -170,13 +171,24 @@ class EmailsIT {
   }
 
   @Test
-  void retriedCodeRepeatsTheKeyOfTheReadmesLabeler() {
+  void readmesHeadersRepeatAKeyOnlyForTheSameEvent() throws Exception {
+    for (long post : List.of(7L, 7L, 8L)) {
+      new ReadmeExamples(shop.jdbc(), shop.sender()).announce(email(), post);
+    }
+
+    assertThat(shop.fields("reference")).containsExactly("post-7", "post-7", "post-8");
+    List<String> keys = shop.fields("key");
+    assertThat(keys.get(0)).isEqualTo(keys.get(1)).isNotEqualTo(keys.get(2));
+  }
+
+  @Test
+  void readmesLabelerGivesAReferenceButNoKey() {
     labeler.set(new ReadmeExamples(shop.jdbc(), shop.sender()).emailLabeler());
 
     shop.commit(() -> shop.send(ANI));
     shop.commit(() -> shop.send(ANI));
 
-    assertThat(shop.fields("key")).hasSize(2).containsOnly(shop.fields("key").get(0));
+    assertThat(shop.fields("key")).hasSize(2).doesNotHaveDuplicates();
     assertThat(shop.context.getBean(EmailStatuses.class).of(" 1042")).hasSize(2);
     assertThat(shop.context.getBean(EmailStatuses.class).of("1043")).isEmpty();
   }

@@ -1,5 +1,7 @@
 package id.kabar.spring;
 
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.boot.ApplicationRunner;
@@ -42,13 +44,20 @@ class ReadmeExamples {
     };
   }
 
+  void announce(MimeMessage email, long postId) throws MessagingException {
+    email.setHeader("X-Kabar-Key", "post-published-" + postId);
+    email.setHeader("X-Kabar-Kind", "post-published");
+    email.setHeader("X-Kabar-Reference", "post-" + postId);
+    mailSender.send(email);
+  }
+
   @Bean
   EmailLabeler emailLabeler() {
     Pattern receipt = Pattern.compile("Your order (\\d+)");
     return email -> {
       Matcher subject = receipt.matcher(String.valueOf(email.getSubject()));
       return subject.matches()
-          ? EmailLabels.ofKind("receipt").withReference(subject.group(1)).withKey(subject.group(1))
+          ? EmailLabels.ofKind("receipt").withReference(subject.group(1))
           : EmailLabels.NONE;
     };
   }

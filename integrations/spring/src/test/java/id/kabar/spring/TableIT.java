@@ -1,10 +1,12 @@
 package id.kabar.spring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
 import java.nio.file.Files;
@@ -45,6 +47,8 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 class TableIT {
 
   private static final String ANI = "ani@example.com";
+  private static final String CHANGELOG = "classpath:id/kabar/spring/schema/changelog.xml";
+  private static final String CURRENT_SCHEMA = "currentSchema=app,public";
   private static final String OVERDUE =
       "insert into %s (type, created_at) values ('email', now() - interval '301 seconds')";
 
@@ -73,7 +77,7 @@ class TableIT {
 
   @BeforeEach
   void reset() throws SQLException {
-    sql.execute("drop schema public cascade; create schema public");
+    sql.execute("drop schema if exists public, app, tea cascade; create schema public");
     KabarSchema.initialize(database);
     shop.reset();
   }
@@ -179,7 +183,8 @@ class TableIT {
 
   @Test
   void migrationDoesNotWaitForALongTransaction() throws Exception {
-    var script = new ClassPathResource(Dialect.POSTGRESQL.script("add-reference-"));
+    sql.execute("drop index kabar_outbox_reference");
+    var script = new ClassPathResource(Dialect.POSTGRESQL.script("add-digest-"));
     try (Connection connection = database.getConnection()) {
       connection.setNetworkTimeout(Runnable::run, 10_000);
 
@@ -194,13 +199,14 @@ class TableIT {
   }
 
   @Test
-  void startupWaitsForAsynchronousLiquibase() {
+  void asynchronousLiquibaseMayFinishAfterTheStartup() {
     sql.execute("drop table kabar_outbox");
     var liquibase = new AsyncLiquibase();
 
     try (var migrated =
         shopOn(database, beans -> beans.registerBean(SpringLiquibase.class, () -> liquibase))) {
-      liquibase.migration.join();
+      assertThat(migrated.log()).contains("[WARN]", "Liquibase may still be creating it");
+      liquibase.migrate();
       migrated.send(ANI);
     }
     sql.execute("delete from databasechangelog");
@@ -231,6 +237,87 @@ class TableIT {
         .migrate();
 
     assertThat(sql.queryForList("select 1 from orders, kabar_outbox")).isEmpty();
+  }
+
+  @Test
+  void liquibasesDefaultSchemaStopsTheStartupUntilTheUrlNamesIt() {
+    sql.execute("drop table kabar_outbox; create schema app");
+    try (var pool = pool("")) {
+      assertThatThrownBy(() -> shopOn(pool, liquibaseInApp(pool)).close())
+          .hasMessageContaining(CURRENT_SCHEMA);
+    }
+
+    try (var pool = pool(CURRENT_SCHEMA);
+        var fixed = shopOn(pool, liquibaseInApp(pool))) {
+      fixed.commit(() -> CompletableFuture.runAsync(() -> fixed.send(ANI)).join());
+    }
+    assertThat(sql.queryForList("select id from app.kabar_outbox")).hasSize(1);
+  }
+
+  @Test
+  void checkDoesNotWaitForASecondConnectionInAPoolOfOne() {
+    sql.execute("create schema app");
+    try (var pool = pool(CURRENT_SCHEMA)) {
+      pool.setMaximumPoolSize(1);
+      try (var small = shopOn(pool, liquibaseInApp(pool))) {
+        assertThat(small.log()).doesNotContain("Failed to check");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default-schema, never", "default-schema, always", "schemas[0], always"})
+  void flywaysDefaultSchemaGetsNoSecondTable(String setting, String initialize) {
+    sql.execute("drop table kabar_outbox");
+    Flyway.configure()
+        .dataSource(database)
+        .defaultSchema("app")
+        .javaMigrations(new V7__Kabar_outbox())
+        .load()
+        .migrate();
+    String[] settings = {
+      "spring.flyway." + setting + "=app", "kabar.mail.initialize-schema=" + initialize
+    };
+
+    assertThatThrownBy(() -> shopOn(database, beans -> {}, settings).close())
+        .hasMessageContaining(CURRENT_SCHEMA)
+        .hasMessageNotContaining("initialize-schema");
+    assertThat(sql.execute(KabarSchema::locations)).containsExactly("app");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"flyway", "liquibase"})
+  void migrationToolRunsTheScriptAndKeepsItsLockTimeout(String tool, @TempDir Path folder)
+      throws Exception {
+    sql.execute("alter table kabar_outbox drop reference_digest");
+    String script =
+        new ClassPathResource(Dialect.POSTGRESQL.script("add-digest-")).getContentAsString(UTF_8);
+    Path migration =
+        Files.writeString(
+            folder.resolve("V2__digest.sql"),
+            """
+        --liquibase formatted sql
+        --changeset shop:digest
+        set lock_timeout = '20s';
+        %s
+        create table afterwards as select current_setting('lock_timeout');
+        """
+                .formatted(script));
+
+    if (tool.equals("flyway")) {
+      Flyway.configure()
+          .dataSource(database)
+          .baselineOnMigrate(true)
+          .locations("filesystem:" + folder)
+          .load()
+          .migrate();
+    } else {
+      liquibase(database, "file:" + migration).afterPropertiesSet();
+    }
+
+    assertThat(sql.queryForObject("select * from afterwards", String.class)).isEqualTo("20s");
+    assertThat(sql.queryForList("select indexname from pg_indexes", String.class))
+        .contains("kabar_outbox_reference");
   }
 
   @Test
@@ -278,6 +365,7 @@ class TableIT {
   @ParameterizedTest
   @CsvSource({
     "waiting, , , WAITING, ",
+    "waiting, retrying, , WAITING, retrying",
     "failed, bad address, , REJECTED, bad address",
     "done, , , ACCEPTED, ",
     "done, expired, , ACCEPTED, ",
@@ -305,7 +393,7 @@ class TableIT {
   @Test
   void statusNamesTheMigrationOfAnOlderTableAndKeepsTheTransaction() throws Exception {
     sql.execute("alter table kabar_outbox drop reference_digest, drop outcome");
-    String migration = "id/kabar/spring/schema/add-reference-postgresql.sql";
+    String migration = "id/kabar/spring/schema/add-digest-postgresql.sql";
 
     shop.commit(
         () -> {
@@ -362,6 +450,28 @@ class TableIT {
     return source;
   }
 
+  private static HikariDataSource pool(String parameter) {
+    var pool = new HikariDataSource();
+    pool.setJdbcUrl(postgres.jdbcUrl("postgres") + "?user=postgres&password=postgres&" + parameter);
+    return pool;
+  }
+
+  private static SpringLiquibase liquibase(DataSource source, String changelog) {
+    var liquibase = new SpringLiquibase();
+    liquibase.setAnalyticsEnabled(false);
+    liquibase.setDataSource(source);
+    liquibase.setChangeLog(changelog);
+    liquibase.setClearCheckSums(true); // bypasses Liquibase's cache of an earlier test
+    return liquibase;
+  }
+
+  private static Consumer<GenericApplicationContext> liquibaseInApp(DataSource source) {
+    SpringLiquibase liquibase = liquibase(source, CHANGELOG);
+    liquibase.setDefaultSchema("app");
+    return beans ->
+        beans.registerBean(SpringLiquibase.class, () -> liquibase, it -> it.setLazyInit(false));
+  }
+
   /** Initialization is lazy, which must not postpone the checks. */
   private static Shop shopOn(
       DataSource source, Consumer<GenericApplicationContext> more, String... properties) {
@@ -376,20 +486,14 @@ class TableIT {
             .toArray(String[]::new));
   }
 
-  /** Migrates only after the startup check has missed the table. */
+  /** Does not migrate during the startup. */
   private static final class AsyncLiquibase extends SpringLiquibase {
-
-    CompletableFuture<Void> migration;
 
     @Override
     public void afterPropertiesSet() {
       setAnalyticsEnabled(false);
       setDataSource(database);
-      setChangeLog("classpath:id/kabar/spring/schema/changelog.xml");
-      migration =
-          CompletableFuture.runAsync(
-                  () -> await().until(() -> shop.log().contains("for Liquibase")))
-              .thenRun(this::migrate);
+      setChangeLog(CHANGELOG);
     }
 
     void migrate() {
