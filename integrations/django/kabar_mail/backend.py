@@ -5,6 +5,7 @@ import copy
 import logging
 import uuid
 from collections.abc import Iterable
+from traceback import walk_stack
 from typing import Any
 
 from django.conf import settings
@@ -24,8 +25,16 @@ from .text import mailbox
 NEEDS_ANYMAIL = ("template_id", "merge_data", "merge_global_data", "merge_headers", "send_at")
 ANYMAIL_BATCH = ("merge_data", "merge_headers", "merge_metadata")
 
-# Only warnings: Django can mail each logged error, which would call this backend again.
+
+def _outside_log_handlers(record: logging.LogRecord) -> bool:
+    """A warning about a handler's own email goes to stderr, because the handler would mail that warning too."""
+    if in_handler := any(frame.f_code is logging.Handler.handle.__code__ for frame, _ in walk_stack(None)):
+        logging.StreamHandler().handle(record)
+    return not in_handler
+
+
 logger = logging.getLogger("kabar_mail")
+logger.addFilter(_outside_log_handlers)
 
 
 class EmailBackend(BaseEmailBackend):

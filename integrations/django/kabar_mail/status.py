@@ -85,10 +85,10 @@ def _as_utc(time: datetime | str) -> datetime:
 def _state(status: str, error: str | None, outcome: str | None, has_outcome: bool) -> tuple[EmailState, str | None]:
     if outcome:  # first, because an erasure, an expiry and a recovery also change the row of an email that was sent
         name, *details = outcome.split(" ", 2)  # the event's id, and perhaps a reason
-        return (OUTCOMES[name], "".join(details[1:]) or None) if name in OUTCOMES else (EmailState.UNKNOWN, outcome)
-    if status != "done":
+        return OUTCOMES.get(name, EmailState.UNKNOWN), details[1] if name == "attention" and details[1:] else None
+    if status in ("waiting", "failed"):
         return EmailState.REJECTED if status == "failed" else EmailState.WAITING, error
-    if not has_outcome:
+    if status != "done" or not has_outcome:
         return EmailState.UNKNOWN, None
     # The error "expired" only means that a secret's payload was removed. Its outcome is still to come.
     return EmailState.ERASED if error == "erased" else EmailState.ACCEPTED, None

@@ -52,6 +52,14 @@ class LabelsTest(OutboxCase):
             with self.assertLogs("kabar_mail", "WARNING"):
                 self.assertEqual(self.labelled(function, headers={"X-Kabar-Kind": "own"}), {"kind": "own"})
 
+    def test_reset_from_a_task_lasts_as_long_as_its_link(self) -> None:
+        readme: dict[str, Any] = {}
+        exec(project.readme_block("def reset_labels"), readme)
+
+        found = self.labelled(readme["reset_labels"], headers={"X-Kabar-Kind": "password-reset"})
+
+        self.assertEqual(found, {"kind": "password-reset", "secret": True, "expiresAt": 72})
+
     def test_functions_of_the_readme(self) -> None:
         readme: dict[str, Any] = {"re": re}
         exec(project.readme_block("KABAR_LABELS") + project.readme_block("def labels"), readme)

@@ -31,6 +31,9 @@ class SetupTest(OutboxCase):
         rows = connections["sqlite"].cursor().execute("select type, status from kabar_outbox").fetchall()
         self.assertEqual((rows, failed_checks()), ([("email", "waiting")], ["kabar_mail.E004"]))
 
+        connections["sqlite"].cursor().execute("update kabar_outbox set status = 'held', error = 'later'")
+        self.assertEqual([(email.state, email.reason) for email in statuses(7)], [(EmailState.UNKNOWN, None)])
+
     def test_fallback_that_only_prints_fails_a_check(self) -> None:
         with override_settings(KABAR_FALLBACK_BACKEND="django.core.mail.backends.console.EmailBackend"):
             self.assertIn("kabar_mail.E005", failed_checks())

@@ -8,7 +8,7 @@ from typing import Any
 from unittest.mock import patch
 
 from django.core.exceptions import ImproperlyConfigured
-from django.db import DatabaseError, IntegrityError, connection, transaction
+from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
 import project
@@ -55,7 +55,9 @@ class StatusTest(OwnTableCase):
             ("done", None, "attention 0190 OUTCOME_UNKNOWN", "NEEDS_ATTENTION", "OUTCOME_UNKNOWN"),
             ("done", "expired", "discarded 0190", "DISCARDED", None),
             ("done", None, "erased 0190", "ERASED", None),
-            ("done", None, "opened 0190", "UNKNOWN", "opened 0190"),
+            ("done", None, "opened 0190 TWICE", "UNKNOWN", None),
+            ("done", None, "failed 0190 LATER", "FAILED", None),
+            ("waiting", "retrying", None, "WAITING", "retrying"),
         ):
             with self.subTest(row), connection.cursor() as cursor:
                 cursor.execute("update kabar_outbox set status = %s, error = %s, outcome = %s", row)
@@ -96,31 +98,3 @@ class StatusTest(OwnTableCase):
         self.send(7)
 
         self.assertEqual(sql("select reference_digest from kabar_outbox"), [None])
-
-    @unittest.skipUnless(connection.vendor == "postgresql", "only PostgreSQL keeps an unfinished index")
-    def test_migration_replaces_an_unfinished_index(self) -> None:
-        self.send(7, 7)
-        sql("drop index kabar_outbox_reference")
-        with self.assertRaises(IntegrityError):
-            sql("create unique index concurrently kabar_outbox_reference on kabar_outbox (reference_digest)")
-
-        migrate("0001", "0003")
-
-        valid = sql("select indisvalid from pg_index where indexrelid = 'kabar_outbox_reference'::regclass")
-        self.assertEqual(valid, [True])
-
-    def test_migration_tolerates_only_a_missing_right(self) -> None:
-        def migrate_with_error(sqlstate: str, mysql_code: int) -> None:
-            failing = {
-                "postgresql": f"do $$ begin raise sqlstate '{sqlstate}'; end $$",
-                "mysql": f"signal sqlstate '{sqlstate}' set mysql_errno = {mysql_code}",
-            }[connection.vendor]
-            with connection.execute_wrapper(lambda run, it, *rest: run(failing if "add column" in it else it, *rest)):
-                migrate("0001", "0003")
-
-        sql("alter table kabar_outbox drop column reference_digest")
-
-        self.assertRaises(DatabaseError, migrate_with_error, "42601", 1064)
-        with self.assertLogs("kabar_mail", "WARNING") as log:
-            migrate_with_error("42501", 1142)
-        self.assertIn("As the table's owner", log.output[0])

@@ -1,21 +1,15 @@
 """Adds the column reference_digest and its index unless they exist. Reversing this keeps both."""
 
 import logging
+from importlib.resources import files
 
 from django.db import DatabaseError, OperationalError, migrations, transaction
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 from django.db.backends.utils import CursorWrapper
 
-ADD_COLUMN = "alter table kabar_outbox add column reference_digest varchar(64)"
-INDEX = "kabar_outbox_reference on kabar_outbox (reference_digest)"
-HAS_VALID_INDEX = """
-    select 1
-    from pg_index
-    where indrelid = 'kabar_outbox'::regclass and indexrelid = to_regclass('kabar_outbox_reference') and indisvalid
-"""
-LOCK_ATTEMPTS = 60
-POSTGRESQL_NO_RIGHT = "42501"
-MYSQL_NO_RIGHT = (1142, 1143)
+# The codes of PostgreSQL, then those of MySQL
+LOCK_TIMEOUT = ("55P03", 1205)
+NO_RIGHT = ("42501", 1142, 1143)
 
 
 def add_column(_: object, editor: BaseDatabaseSchemaEditor) -> None:
@@ -25,7 +19,9 @@ def add_column(_: object, editor: BaseDatabaseSchemaEditor) -> None:
     except DatabaseError as failure:
         diagnostics = getattr(failure.__cause__, "diag", None)
         code = diagnostics.sqlstate if diagnostics else next(iter(failure.args), None)
-        if code not in (POSTGRESQL_NO_RIGHT, *MYSQL_NO_RIGHT):
+        if code in LOCK_TIMEOUT:
+            raise OperationalError("A long transaction or a dump locks kabar_outbox. Migrate again later.") from failure
+        if code not in NO_RIGHT:
             raise
         logging.getLogger("kabar_mail").warning(
             "Skipped the column reference_digest or its index, which only statuses() needs: %s. As the table's owner, "
@@ -40,39 +36,26 @@ def _add_with_index(editor: BaseDatabaseSchemaEditor) -> None:
     if "kabar_outbox" not in introspection.table_names():
         return
     with connection.cursor() as cursor:
-        columns = [column.name for column in introspection.get_table_description(cursor, "kabar_outbox")]
         if connection.vendor == "postgresql":
-            if "reference_digest" not in columns:
-                _add_between_inserts(cursor)
-            _index_concurrently(cursor)
+            with transaction.atomic(using=connection.alias):  # a missing right must not abort a caller's transaction
+                cursor.execute((files("kabar_mail") / "sql" / "add-digest-postgresql.sql").read_text())
             return
+        columns = [column.name for column in introspection.get_table_description(cursor, "kabar_outbox")]
         if "reference_digest" not in columns:
-            cursor.execute(ADD_COLUMN)
+            _alter(cursor, "alter table kabar_outbox add column reference_digest varchar(64)")
         if "kabar_outbox_reference" not in introspection.get_constraints(cursor, "kabar_outbox"):
-            cursor.execute(f"create index {INDEX}")
+            _alter(cursor, "create index kabar_outbox_reference on kabar_outbox (reference_digest)")
 
 
-def _add_between_inserts(cursor: CursorWrapper) -> None:
-    """Inserts queue behind a statement that waits for the table's lock, so each attempt waits only briefly."""
-    for attempt in range(1, LOCK_ATTEMPTS + 1):
-        try:
-            with transaction.atomic(using=cursor.db.alias):
-                cursor.execute("set local lock_timeout = '1s'")
-                cursor.execute(ADD_COLUMN)
-            return
-        except OperationalError as cause:
-            if attempt == LOCK_ATTEMPTS:
-                raise OperationalError("A long transaction locks kabar_outbox. Migrate again later.") from cause
-
-
-def _index_concurrently(cursor: CursorWrapper) -> None:
-    cursor.execute(HAS_VALID_INDEX)
-    if cursor.fetchone():
-        return
-    concurrently = "concurrently" if cursor.db.get_autocommit() else ""  # a caller's transaction does not allow it
-    if "kabar_outbox_reference" in cursor.db.introspection.get_constraints(cursor, "kabar_outbox"):
-        cursor.execute(f"drop index {concurrently} kabar_outbox_reference")  # left by an interrupted attempt
-    cursor.execute(f"create index {concurrently} {INDEX} where reference_digest is not null")
+def _alter(cursor: CursorWrapper, statement: str) -> None:
+    """On MySQL, inserts queue behind a statement that waits for the table, so it gives up soon."""
+    if is_mysql := cursor.db.vendor == "mysql":
+        cursor.execute("set @kabar_timeout = @@lock_wait_timeout, lock_wait_timeout = 3")
+    try:
+        cursor.execute(statement)
+    finally:
+        if is_mysql:
+            cursor.execute("set lock_wait_timeout = @kabar_timeout")
 
 
 class Migration(migrations.Migration):

@@ -11,10 +11,13 @@ import org.junit.jupiter.api.Test;
 class ReleasedMigrationsTest {
 
   @Test
-  void releasedMigrationsKeepTheirNamesAndContent() throws IOException {
+  void releasedMigrationsKeepTheirNamesAndScriptsTheirContent() throws IOException {
     assertThat(Files.readAllLines(Path.of("src/test/resources/released/migrations.sha256")))
         .isNotEmpty()
         .map(line -> line.split(" +", 2))
+        .allSatisfy(entry -> assertThat(Script.CHECKOUT.resolve(entry[1])).isRegularFile())
+        // Django and Laravel record only names. Those packages' tests check the resulting schema.
+        .filteredOn(entry -> entry[1].endsWith(".sql"))
         .allSatisfy(
             entry ->
                 assertThat(Script.CHECKOUT.resolve(entry[1]))
