@@ -9,11 +9,6 @@ use Kabar\Mailer\Fault;
 // Has no down(), because earlier versions ignore the column.
 return new class extends Migration
 {
-    private const LOCK_TIMEOUT = '55P03';
-
-    /** @var bool PostgreSQL cannot build an index concurrently in a transaction. */
-    public $withinTransaction = false;
-
     public function getConnection(): ?string
     {
         return config('mail.mailers.kabar.connection');
@@ -26,48 +21,49 @@ return new class extends Migration
         try {
             $this->addColumn();
         } catch (PDOException $failure) {
+            if (Fault::of($failure) === Fault::Locked) {
+                throw new RuntimeException(Fault::Locked->advice(), previous: $failure);
+            }
             if (Fault::of($failure) !== Fault::NoRight) {
                 throw $failure;
             }
             // An optional column must not stop the application's deployment.
             logger()->warning('This database user may not add reference_digest and its index to kabar_outbox.'
-                . " Sending works. For statuses(), let the table's owner run your database's *-reference.sql"
+                . " Sending works. For statuses(), let the table's owner run your database's add-digest-*.sql"
                 . ' from vendor/kabar/mailer/sql.');
         }
     }
 
     private function addColumn(): void
     {
+        $run = fn (string $script): bool => DB::unprepared(file_get_contents(__DIR__ . "/../sql/$script.sql"));
         match (DB::getDriverName()) {
-            'pgsql' => $this->addWithoutBlockingInserts(),
-            'mysql', 'mariadb' => $this->add('mysql', "show columns from kabar_outbox like 'reference\\_digest'"),
-            'sqlite' =>
-                $this->add('sqlite', "select 1 from pragma_table_info('kabar_outbox') where name = 'reference_digest'"),
+            // Nested, so that a missing right does not abort the migration's transaction.
+            'pgsql' => DB::transaction(fn (): bool => $run('add-digest-postgresql')),
+            'mysql', 'mariadb' => $this->addOnMySql(),
+            'sqlite' => $this->finds("select 1 from pragma_table_info('kabar_outbox') where name = 'reference_digest'")
+                || $run('sqlite-reference'),
         };
     }
 
-    private function add(string $script, string $findColumn): void
+    /** Inserts queue behind a statement that waits for the table. Unlike the script, this always resets the timeout. */
+    private function addOnMySql(): void
     {
-        if (!DB::selectFromWriteConnection($findColumn)) {
-            DB::unprepared(file_get_contents(__DIR__ . "/../sql/$script-reference.sql"));
+        DB::unprepared('set @kabar_timeout = @@lock_wait_timeout, lock_wait_timeout = 3');
+        try {
+            if (!$this->finds("show columns from kabar_outbox where Field = 'reference_digest'")) {
+                DB::unprepared('alter table kabar_outbox add column reference_digest varchar(64)');
+            }
+            if (!$this->finds("show index from kabar_outbox where Key_name = 'kabar_outbox_reference'")) {
+                DB::unprepared('alter table kabar_outbox add index kabar_outbox_reference (reference_digest)');
+            }
+        } finally {
+            DB::unprepared('set lock_wait_timeout = @kabar_timeout');
         }
     }
 
-    private function addWithoutBlockingInserts(): void
+    private function finds(string $query): bool
     {
-        $findIndex = "select 1 from pg_index where indexrelid = to_regclass('kabar_outbox_reference') and indisvalid";
-        if (DB::selectFromWriteConnection($findIndex)) {
-            return;
-        }
-        [$addColumn, $addIndex] = explode(';', file_get_contents(__DIR__ . '/../sql/postgresql-reference.sql'));
-        // Inserts queue behind a statement that waits for the table. An interrupted build leaves an invalid index.
-        $alter = "set local lock_timeout = '200ms'; $addColumn; drop index if exists kabar_outbox_reference";
-        retry(
-            times: 60,
-            callback: fn (): bool => DB::transaction(fn (): bool => DB::unprepared($alter)),
-            sleepMilliseconds: 800,
-            when: fn (Throwable $failure): bool => $failure->getCode() === self::LOCK_TIMEOUT,
-        );
-        DB::unprepared(DB::transactionLevel() ? str_replace(' concurrently', '', $addIndex) : $addIndex);
+        return (bool) DB::selectFromWriteConnection($query);
     }
 };

@@ -23,6 +23,6 @@ enum EmailState: string
     case Erased = 'ERASED';
     /** Kabar has rejected the row. */
     case Rejected = 'REJECTED';
-    /** The table has no column outcome, or this package does not know its value. */
+    /** The table has no column outcome, or this package does not know the status or the outcome. */
     case Unknown = 'UNKNOWN';
 }

@@ -26,10 +26,10 @@ final class Emails
     {
         $digest = Outbox::digest((string) $reference);
         $rows = $this->rows($digest, outcome: 'outcome')
-            ?? $this->rows($digest, outcome: "case when status = 'done' then 'unknown' end")
+            ?? $this->rows($digest, outcome: "case when lower(status) = 'done' then 'unknown' end")
             ?? throw new RuntimeException(
                 'kabar_outbox lacks the column reference_digest. Run the migration add_reference_digest_to_kabar_outbox'
-                . ' with "php artisan migrate", or your database\'s *-reference.sql from vendor/kabar/mailer/sql.',
+                . ' with "php artisan migrate", or your database\'s add-digest-*.sql from vendor/kabar/mailer/sql.',
             );
         return array_map(self::status(...), $rows);
     }
@@ -40,14 +40,14 @@ final class Emails
         $time = $this->outbox->driver() === 'sqlite' ? 'created_at' : 'coalesce(processed_at, created_at)';
         try {
             return $this->outbox->select(
-                "select id, $time as changed_at, status, error, $outcome as outcome from kabar_outbox
-                 where reference_digest = ? order by id",
+                "select id, $time as changed_at, lower(status) as status, error, $outcome as outcome from kabar_outbox
+                 where reference_digest = ? and type = 'email' order by id",
                 $digest,
             );
         } catch (Throwable $failure) {
             return match ($fault = Fault::of($failure)) {
                 Fault::NoColumn => null,
-                Fault::Other => throw $failure,
+                Fault::Locked, Fault::Other => throw $failure,
                 default => throw new RuntimeException("Failed to read kabar_outbox. {$fault->advice()}", 0, $failure),
             };
         }
@@ -74,7 +74,11 @@ final class Emails
             default => EmailState::Unknown,
         };
         $time = new DateTimeImmutable($row['changed_at'], new DateTimeZone('UTC'));
-        $reason = $state === EmailState::Rejected ? $row['error'] : $reason;
+        $reason = match ($state) {
+            EmailState::Waiting, EmailState::Rejected => $row['error'],
+            EmailState::NeedsAttention => $reason,
+            default => null,
+        };
         return new EmailStatus((int) $row['id'], $state, $time, $reason);
     }
 }

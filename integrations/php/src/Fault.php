@@ -14,6 +14,7 @@ enum Fault
     case NoTable;
     case NoColumn;
     case NoRight;
+    case Locked;
     case Other;
 
     public static function of(Throwable $failure): self
@@ -29,6 +30,7 @@ enum Fault
             $state === '42P01', $state === '42S02', str_contains($sqlite, 'no such table') => self::NoTable,
             $state === '42703', $state === '42S22', preg_match('/no (such )?column/', $sqlite) === 1 => self::NoColumn,
             $state === '42501', $code === 1142, $code === 1143 => self::NoRight,
+            $state === '55P03', $code === 1205 => self::Locked,
             default => self::Other,
         };
     }
@@ -43,6 +45,7 @@ enum Fault
                 . ' "php artisan migrate --database=CONNECTION --path=vendor/kabar/mailer/migrations".',
             self::NoColumn => 'A column is missing. Compare the table with the scripts in vendor/kabar/mailer/sql.',
             self::NoRight => "Grant the application's database user insert and select on the table.",
+            self::Locked => 'A long transaction or a dump locks kabar_outbox. Try again once it has ended.',
             self::Other => null,
         };
     }

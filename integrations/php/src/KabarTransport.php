@@ -52,6 +52,7 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
         ?string $connection = null,
         ?Monitor $monitor = null,
     ) {
+        $logger = new GuardedLogger($logger);
         parent::__construct($dispatcher, $logger);
         $this->outbox = new Outbox($database, $connection);
         $this->monitor = $monitor ?? new Monitor($this->outbox, $logger);
@@ -108,7 +109,8 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
         } catch (Throwable $failure) {
             // The application may swallow the exception. Its message is not logged, because it can quote the email.
             $cause = Fault::of($failure)->advice() ?? sprintf('Cause: %s (%s)', $failure::class, $failure->getCode());
-            $this->getLogger()->error("Failed to write an email to kabar_outbox, so it is not sent. $cause");
+            // Not the application's logger, which may mail each record, also from a queue, and so fail here again.
+            error_log("Failed to write an email to kabar_outbox, so it is not sent. $cause");
             throw $failure;
         }
         $this->monitor->afterSend();

@@ -33,12 +33,16 @@ final class ConnectionTest extends LaravelCase
         $this->assertSame([], $this->rows());
     }
 
-    public function testStatusThatThePackageDoesNotKnowIsUnknown(): void
+    public function testRowsThatThePackageDoesNotWrite(): void
     {
         $this->withRow(function (Closure $update, int $reference): void {
             $update("status = 'held'");
 
             $this->assertSame(EmailState::Unknown, $this->emails()->statuses($reference)[0]->state);
+            $update("status = 'DONE'");
+            $this->assertSame(EmailState::Accepted, $this->emails()->statuses($reference)[0]->state);
+            $update("type = 'refund'");
+            $this->assertSame([], $this->emails()->statuses($reference));
         });
     }
 }

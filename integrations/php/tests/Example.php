@@ -15,7 +15,7 @@ final class Example
     /** Returns the README's PHP block that starts with these words. */
     public static function readmeBlock(string $start): string
     {
-        preg_match("/```php\n($start.*?)```/s", file_get_contents(self::FOLDER . '/README.md'), $block);
+        preg_match("/```php\n *($start.*?)```/s", file_get_contents(self::FOLDER . '/README.md'), $block);
         return $block[1];
     }
 
@@ -33,6 +33,14 @@ final class Example
     {
         $row['key'] = preg_replace('/(^[0-9a-f]{32})?-[0-9a-f]{16}$/', '', $row['key']);
         return array_filter(array_diff_key($row, array_flip(['to', 'message', 'attachments'])));
+    }
+
+    /** Returns PHP's error log, and empties it. */
+    public static function takeErrorLog(): string
+    {
+        $log = file_get_contents(ini_get('error_log'));
+        file_put_contents(ini_get('error_log'), '');
+        return $log;
     }
 
     public static function newAddress(): string

@@ -161,7 +161,6 @@ final class LaravelTest extends LaravelCase
         $this->withRow(function (Closure $update, int $reference): void {
             $update("created_at = '2020-01-01'");
             $this->advanceTimers(300);
-            ini_set('error_log', $errors = app()->basePath('errors.log'));
             logger()->getLogger()->pushProcessor(fn () => throw new RuntimeException('The log is full'));
             try {
                 $this->request("$reference");
@@ -170,11 +169,10 @@ final class LaravelTest extends LaravelCase
             } finally {
                 DB::setTransactionManager(app('db.transactions'));
                 logger()->getLogger()->popProcessor();
-                ini_restore('error_log');
             }
 
             $this->assertCount(3, $this->emails()->statuses($reference));
-            $this->assertStringContainsString('The log is full', file_get_contents($errors));
+            $this->assertStringContainsString('The log is full', Example::takeErrorLog());
         });
     }
 
@@ -189,6 +187,15 @@ final class LaravelTest extends LaravelCase
         } finally {
             app('events')->forget(MessageSent::class);
         }
+    }
+
+    public function testFirstEmailOfTheReadme(): void
+    {
+        $code = str_replace('you@example.com', $this->to, Example::readmeBlock('Mail::mailer'));
+
+        eval('use Illuminate\Support\Facades\Mail;' . $code);
+
+        $this->assertSame([$this->to], array_column($this->rows(), 'to'));
     }
 
     public function testFallbackMustNotUseKabar(): void

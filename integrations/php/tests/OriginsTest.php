@@ -10,11 +10,14 @@ use Illuminate\Mail\Mailable;
 use Illuminate\Mail\SendQueuedMailable;
 use Illuminate\Notifications\Events\NotificationSending;
 use Illuminate\Notifications\SendQueuedNotifications;
+use Illuminate\Queue\Events\JobProcessed;
 use Illuminate\Queue\Jobs\SyncJob;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Mail;
 use Illuminate\Support\Facades\Notification;
+use Illuminate\Support\Facades\Queue;
+use Illuminate\Support\Str;
 use RuntimeException;
 
 /** The labels that an email gets from its queued job, or as a password reset. */
@@ -47,6 +50,34 @@ final class OriginsTest extends LaravelCase
         $this->assertEquals([$receipt], $this->runJob($this->receipt()));
         $this->assertEquals([$receipt], $this->runJob($this->receipt()));
         $this->assertEquals([$shipped], $this->runJob($this->shipped()));
+    }
+
+    public function testHorizonsRetriesRepeatTheFirstKey(): void
+    {
+        foreach ([$this->receipt(), $this->shipped()] as $job) {
+            $first = $this->queue($job);
+            $this->retryAsHorizon($this->retryAsHorizon($first));
+
+            $labels = array_map(Example::labels(...), array_slice($this->rows(), -3));
+            $this->assertSame(array_fill(0, 3, "job-{$first['uuid']}"), array_column($labels, 'key'));
+        }
+    }
+
+    public function testHorizonsRetryOfAnOlderVersionsJobRepeatsItsKey(): void
+    {
+        $first = $this->queue($this->receipt());
+        unset($first['kabar_first_uuid']);
+        $this->retryAsHorizon($first);
+
+        $this->assertSame($this->rows()[0]['key'], $this->rows()[1]['key']);
+    }
+
+    public function testHorizonsRetryOfASecretGetsNoKey(): void
+    {
+        $this->labelWith(['secret' => true]);
+        $this->retryAsHorizon($this->queue($this->shipped()));
+
+        $this->assertArrayNotHasKey('key', Example::labels($this->rows()[1]));
     }
 
     public function testApplicationsKeyStaysAndAPossibleSecretGetsNone(): void
@@ -162,6 +193,30 @@ final class OriginsTest extends LaravelCase
     {
         $all = array_fill(0, $notifiables, Notification::route('mail', $this->to));
         return new SendQueuedNotifications($all, new Shipped(), $channels);
+    }
+
+    /** @return array<string, mixed> the payload with which Laravel has queued and run the job */
+    private function queue(object $job): array
+    {
+        Event::listen(function (JobProcessed $event) use (&$payload): void {
+            $payload = $event->job->payload();
+        });
+        Queue::push($job);
+        Event::forget(JobProcessed::class);
+        return $payload;
+    }
+
+    /**
+     * Horizon's RetryFailedJob pushes the raw payload again, with a new UUID and that of the previous attempt.
+     *
+     * @param array<string, mixed> $failed
+     * @return array<string, mixed>
+     */
+    private function retryAsHorizon(array $failed): array
+    {
+        $retry = ['uuid' => (string) Str::uuid(), 'retry_of' => $failed['uuid']] + $failed;
+        (new SyncJob(app(), json_encode($retry), 'sync', 'default'))->fire();
+        return $retry;
     }
 
     /** @return list<array<string, mixed>> the labels of the rows that one attempt of the job writes */

@@ -28,10 +28,11 @@ trait TableContract
 
     public function testMissingTableIsLoggedWithItsFixAndFailsTheCommand(): void
     {
+        Example::takeErrorLog();
         $this->pdo()->exec('alter table kabar_outbox rename to elsewhere');
         try {
             $this->assertStringContainsString('kabar_outbox', $this->failureOf(fn () => $this->request('7')));
-            $this->assertStringContainsString('not sent. The table is missing. Create it', $this->log());
+            $this->assertStringContainsString('not sent. The table is missing. Create it', Example::takeErrorLog());
             $this->assertCheck(1, 'The table is missing');
         } finally {
             $this->pdo()->exec('alter table elsewhere rename to kabar_outbox');
@@ -62,6 +63,7 @@ trait TableContract
         $this->withRow(function (Closure $update, int $reference): void {
             $cases = [
                 ['waiting', null, null, EmailState::Waiting, null],
+                ['waiting', 'retrying', null, EmailState::Waiting, 'retrying'],
                 ['waiting', null, 'sent ID', EmailState::Sent, null],
                 ['failed', 'kind must be', null, EmailState::Rejected, 'kind must be'],
                 ['done', null, null, EmailState::Accepted, null],
@@ -71,7 +73,7 @@ trait TableContract
                 ['done', null, 'failed ID', EmailState::Failed, null],
                 ['done', null, 'attention ID REJECTED', EmailState::NeedsAttention, 'REJECTED'],
                 ['done', 'expired', 'discarded ID', EmailState::Discarded, null],
-                ['done', null, 'opened ID', EmailState::Unknown, null],
+                ['done', null, 'opened ID TWICE', EmailState::Unknown, null],
                 ['done', 'erased', 'sent ID', EmailState::Sent, null],
             ];
             $read = fn (): object => $this->emails()->statuses($reference)[0];

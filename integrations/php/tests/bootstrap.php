@@ -12,6 +12,8 @@ getenv('DATABASE_URL') ?: throw new RuntimeException(
 );
 mkdir($folder = sys_get_temp_dir() . uniqid('/kabar-tests-'));
 putenv("SHOP_FOLDER=$folder");
+touch("$folder/errors.log");
+ini_set('error_log', "$folder/errors.log");
 register_shutdown_function(fn (): bool => (new Filesystem())->deleteDirectory($folder));
 
 $migrator = (require __DIR__ . '/laravel.php')['migrator'];

@@ -20,6 +20,9 @@ use Illuminate\Notifications\SendQueuedNotifications;
  */
 final class Callers
 {
+    /** A field of each job's payload. Horizon's retry replaces uuid, and its retry_of is only the previous one. */
+    public const FIRST_UUID = 'kabar_first_uuid';
+
     private const WAY_TO_MAILER =
         [Mailer::class, Mailable::class, MailChannel::class, NotificationSender::class, ChannelManager::class];
     private const MAX_FRAMES = 40;
@@ -52,7 +55,8 @@ final class Callers
             SendQueuedNotifications::class => count($caller->notifiables) === 1 && count($caller->channels ?? []) === 1,
             default => false,
         };
-        $uuid = $sendsOneEmail ? ($caller->job ?? null)?->uuid() : null;
+        $payload = $sendsOneEmail ? ($caller->job ?? null)?->payload() : null;
+        $uuid = $payload[self::FIRST_UUID] ?? $payload['retry_of'] ?? $payload['uuid'] ?? null;
         return $uuid ? "job-$uuid" : null;
     }
 

@@ -6,6 +6,7 @@ namespace Kabar\Mailer\Laravel;
 
 use Illuminate\Mail\Events\MessageSending;
 use Illuminate\Mail\MailManager;
+use Illuminate\Queue\Queue;
 use Illuminate\Support\ServiceProvider;
 use InvalidArgumentException;
 use Kabar\Mailer\CheckCommand;
@@ -33,6 +34,8 @@ final class KabarServiceProvider extends ServiceProvider
         $selection = config('mail.mailers.kabar.connection') ? $second : '';
         $this->loadMigrationsFrom(__DIR__ . "/../../migrations$selection");
         $this->commands(CheckCommand::class);
+        Queue::createPayloadUsing(static fn (mixed $connection, mixed $queue, array $payload): array =>
+            [Callers::FIRST_UUID => $payload['uuid'] ?? null]);
         $origins = new Origins();
         $this->app['events']->listen(MessageSending::class, $origins->record(...));
         $create = $this->transport(...);

@@ -42,6 +42,15 @@ class MailerPackagesTest {
         .isEqualToNormalizingWhitespace(released.replaceAll("--.*", ""));
   }
 
+  @ParameterizedTest
+  @CsvSource({"django/kabar_mail, postgresql", "php, postgresql", "php, mysql"})
+  void addsTheDigestAsTheStarterDoes(String folder, String database) throws IOException {
+    String script = "add-digest-" + database + ".sql";
+
+    assertThat(read("integrations/" + folder + "/sql/" + script))
+        .isEqualTo(read("integrations/spring/src/main/resources/id/kabar/spring/schema/" + script));
+  }
+
   private static List<String> find(String file, String pattern) throws IOException {
     return Pattern.compile(pattern).matcher(read(file)).results().map(it -> it.group(1)).toList();
   }
