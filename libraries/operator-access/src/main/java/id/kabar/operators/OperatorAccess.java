@@ -15,7 +15,7 @@ import org.springframework.security.core.userdetails.UsernameNotFoundException;
 /** Import this to get the accounts of {@link OperatorSettings} and their authentication. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(OperatorSettings.class)
-@Import({OperatorAccountsDiagnostic.class, OpenApiConventions.class})
+@Import({OperatorAccountsDiagnostic.class, SampleSecretsDiagnostic.class, OpenApiConventions.class})
 public class OperatorAccess {
 
   private static final Logger log = LoggerFactory.getLogger(OperatorAccess.class);
