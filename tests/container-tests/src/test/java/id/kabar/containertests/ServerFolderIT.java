@@ -10,6 +10,7 @@ import id.kabar.oneserver.ServerFolder;
 import id.kabar.serviceclient.Programs;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +28,16 @@ class ServerFolderIT {
 
   private static final String AWKWARD = "Sari's \"Café\" $5 #1 $HOME $$ `id` \\n \\\" \\$ \\";
 
+  /** Kabar derives other values from these answers, so they cannot be arbitrary text. */
+  private static final Map<Question, String> PARSED =
+      Map.of(
+          Question.SHOP_DATABASE,
+          "jdbc:mysql://db:3306/shop",
+          Question.SUPPORT_USER,
+          "sari",
+          Question.SUBNET,
+          "");
+
   private ServerFolder folder;
 
   @BeforeAll
@@ -38,6 +49,7 @@ class ServerFolderIT {
   void init(@TempDir Path parent) {
     Map<Question, String> answers = new EnumMap<>(Question.class);
     List.of(Question.values()).forEach(question -> answers.put(question, AWKWARD));
+    answers.putAll(PARSED);
     var addresses = new Addresses(8080, 9082, 9083, "kabar.example.com");
     var server = new NewServer(parent.resolve("Toko Café"), addresses, Release.running());
     server.write(answers);
@@ -48,7 +60,7 @@ class ServerFolderIT {
   void everyAnswerReachesASettingOfItsServiceUnchanged() {
     JsonNode services = services();
 
-    for (Question question : Question.values()) {
+    for (Question question : EnumSet.complementOf(EnumSet.copyOf(PARSED.keySet()))) {
       String service = question == Question.CURRENCY ? "order-service" : "notification-service";
       assertThat(
               services.at("/%s/environment/%s".formatted(service, question.variable())).asString())

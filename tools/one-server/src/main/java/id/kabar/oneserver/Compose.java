@@ -10,6 +10,10 @@ interface Compose {
   /** Returns the exit code. */
   int run(ServerFolder folder, Redirect input, Redirect output, String... arguments);
 
+  default HostNetworks networks() {
+    return HostNetworks.read();
+  }
+
   static Compose docker() {
     return (folder, input, output, arguments) -> {
       try {

@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
 public final class NewServer {
 
   private final SecureRandom random = new SecureRandom();
+  private final String shopPassword = password() + "-Kb1"; // for MySQL's password policy
+  private final String supportPassword = password();
   private final ServerFolder folder;
   private final Addresses addresses;
   private final Release release;
@@ -42,18 +45,24 @@ public final class NewServer {
 
   /** Returns the shop's API key, of which only the hash is stored. */
   public String write(Map<Question, String> answers) {
+    return write(answers, HostNetworks.read());
+  }
+
+  String write(Map<Question, String> answers, HostNetworks host) {
+    String subnet = host.choose(answers.getOrDefault(Question.SUBNET, ""));
     ApiKey shop = key("shop", ApiKey.SHOP_SCOPES);
     ApiKey notifications = key("notifications", ApiKey.NOTIFICATION_SERVICE_SCOPES);
     claim();
     try {
       folder.createFolders();
-      writeSettings(".env", variables());
+      writeSettings(".env", variables(subnet));
       writeSettings("order-service.env", orderSettings(answers, shop, notifications));
       writeSettings("notification-service.env", notificationSettings(answers));
       // The container's user must be able to read the file; its folder keeps other users out.
       folder.write("secrets/orders-key", notifications.secret() + "\n", READABLE);
       folder.write("Caddyfile", caddyfile(), READABLE);
       folder.install(release);
+      new HostSetup(folder, host).write(answers, shopPassword, supportPassword);
     } catch (ServerFailed e) {
       removeFiles(e);
       throw e;
@@ -116,9 +125,10 @@ public final class NewServer {
     return ApiKey.generate(name, List.of(scopes.split(",", -1)), random);
   }
 
-  private Map<String, String> variables() {
+  private Map<String, String> variables(String subnet) {
     Map<String, String> variables = new LinkedHashMap<>();
     variables.put("COMPOSE_PROJECT_NAME", ServerFolder.newProject(folder.path()));
+    variables.put(ServerFolder.SUBNET, subnet);
     variables.put("ORDER_SERVICE_PORT", Integer.toString(addresses.orders()));
     variables.put("NOTIFICATION_SERVICE_PORT", Integer.toString(addresses.operators()));
     variables.put("WEBHOOK_PORT", Integer.toString(addresses.webhooks()));
@@ -133,16 +143,27 @@ public final class NewServer {
     return HexFormat.of().formatHex(bits);
   }
 
-  private static Map<String, String> orderSettings(Map<Question, String> answers, ApiKey... keys) {
+  private Map<String, String> orderSettings(Map<Question, String> answers, ApiKey... keys) {
     Map<String, String> settings = settings(answers);
     settings.keySet().removeIf(name -> !name.startsWith("ORDERS_"));
+    settings.putIfAbsent(Question.CURRENCY.variable(), "none");
+    if (answers.containsKey(Question.SHOP_DATABASE)) {
+      settings.put("ORDERS_SHOP_OUTBOX_USERNAME", "kabar");
+      settings.put("ORDERS_SHOP_OUTBOX_PASSWORD", shopPassword);
+    }
     Stream.of(keys).map(ApiKey::settings).forEach(settings::putAll);
     return settings;
   }
 
   private Map<String, String> notificationSettings(Map<Question, String> answers) {
     Map<String, String> settings = settings(answers);
-    settings.keySet().removeIf(name -> name.startsWith("ORDERS_"));
+    settings.keySet().removeIf(name -> name.matches("(ORDERS|KABAR)_.*"));
+    String support = settings.remove(Question.SUPPORT_USER.variable());
+    if (support != null) {
+      String account = Question.SUPPORT_USER.variable() + "_" + support.toUpperCase(Locale.ROOT);
+      settings.put(account + "_PASSWORD", supportPassword);
+      settings.put(account + "_ROLE", "support");
+    }
     if (answers.containsKey(Question.SMTP_USER) && !"465".equals(answers.get(Question.SMTP_PORT))) {
       settings.put("SPRING_MAIL_PROPERTIES_MAIL_SMTP_STARTTLS_REQUIRED", "true");
     }

@@ -43,13 +43,26 @@ public enum Question {
       Question.SECRET_OPTION,
       "EMAIL_HTTP_CREDENTIALS",
       "Authorization header, such as Bearer TOKEN (empty for none)"),
-  CURRENCY(null, "--currency", "ORDERS_DEFAULT_CURRENCY", "Currency, such as IDR or EUR"),
+  CURRENCY(null, "--currency", "ORDERS_DEFAULT_CURRENCY", "Currency, such as EUR (empty for none)"),
   TIME_ZONE(null, "--time-zone", "EMAIL_TIME_ZONE", "Time zone, such as Asia/Jakarta"),
   LANGUAGES(
       null,
       "--languages",
       "EMAIL_LANGUAGES",
-      "Languages of the emails, the default first, such as de,fr (empty for en,id)");
+      "Languages of the emails, the default first, such as de,fr (empty for en,id)"),
+  SHOP_DATABASE(
+      null,
+      "--shop-database",
+      "ORDERS_SHOP_OUTBOX_URL",
+      "URL of the shop's database, such as postgres://localhost/shop (empty for none)"),
+  SENDERS(null, "--allowed-senders", "EMAIL_ALLOWED_SENDERS", "Further senders (empty for none)"),
+  SUPPORT_USER(null, "--support-user", "OPERATOR_USERS", "Support's user name (empty for none)"),
+  CHAT_WEBHOOK(
+      null,
+      "--chat-webhook-file",
+      "NOTIFICATION_ALERTS_WEBHOOK_URL",
+      "URL of the chat's webhook for alerts (empty for none)"),
+  SUBNET(null, "--subnet", ServerFolder.SUBNET, "Subnet of the containers (empty for a free one)");
 
   /** Each provider has one secret. It is never an argument, which all users can see. */
   public static final String SECRET_OPTION = "--secret-file";
@@ -62,7 +75,7 @@ public enum Question {
 
   private static final String ADDRESS = "[^\\p{Z}\\p{C}()<>\\[\\]:;@\\\\,\"]+@" + DOMAIN;
   private static final Pattern SENDER = Pattern.compile(ADDRESS + "|[^<>]*<" + ADDRESS + ">");
-  private static final Pattern LOOPBACK =
+  static final Pattern LOOPBACK =
       Pattern.compile("(?i)(.+\\.)?localhost\\.?|127(\\.\\d+){1,3}|0\\.0\\.0\\.0|\\[?::1]?");
 
   private final @Nullable String provider;
@@ -90,11 +103,18 @@ public enum Question {
   }
 
   public boolean isSecret() {
-    return option.equals(SECRET_OPTION);
+    return option.equals(SECRET_OPTION) || this == CHAT_WEBHOOK;
   }
 
   public boolean isOptional() {
-    return List.of(SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS, LANGUAGES).contains(this);
+    return isExtra()
+        || List.of(SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS, CURRENCY, LANGUAGES)
+            .contains(this);
+  }
+
+  /** Whether a script that answers the questions up to the languages may not expect this one. */
+  public boolean isExtra() {
+    return compareTo(LANGUAGES) > 0;
   }
 
   /** Whether the earlier answers call for this one. */
@@ -128,12 +148,32 @@ public enum Question {
       case SMTP_HOST -> host(text);
       case SMTP_PORT -> Integer.toString(port(text));
       case SES_REGION -> region(text);
-      case HTTP_URL -> url(text);
-      case CURRENCY -> currency(text.toUpperCase(Locale.ROOT));
+      case HTTP_URL, CHAT_WEBHOOK -> url(text);
+      case CURRENCY -> text.matches("(?i)none") ? "none" : currency(text.toUpperCase(Locale.ROOT));
       case TIME_ZONE -> timeZone(text);
       case LANGUAGES -> languages(text);
+      case SHOP_DATABASE -> ShopDatabaseUrl.parse(text).jdbc();
+      case SENDERS -> senders(text);
+      case SUPPORT_USER -> supportUser(text.toLowerCase(Locale.ROOT));
+      case SUBNET -> Subnet.usable(text).toString();
       default -> text;
     };
+  }
+
+  private static String senders(String text) {
+    List<String> senders = Pattern.compile("[,;\\s]+").splitAsStream(text).toList();
+    String valid = "(?!\\*|\\.|.*\\.[.@])(?=.*\\.)(" + ADDRESS + "|@?" + DOMAIN + ")";
+    require(
+        !senders.isEmpty() && senders.stream().allMatch(it -> it.matches(valid)),
+        "List addresses and domains without names, such as billing@toko.example,tea.example.");
+    return senders.stream().map(it -> it.contains("@") ? it : "@" + it).collect(joining(","));
+  }
+
+  private static String supportUser(String name) {
+    require(
+        name.matches("(?!operator$)[a-z][a-z0-9]*"),
+        "Write a name other than operator, such as sari or sari2. It becomes part of a variable, so it can have only the letters a to z and digits.");
+    return name;
   }
 
   private static String sender(String text) {
@@ -158,7 +198,7 @@ public enum Question {
     return host;
   }
 
-  private static int port(String text) {
+  static int port(String text) {
     int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
     require(port >= 1 && port <= 65_535, "Write a port between 1 and 65535.");
     return port;
@@ -215,7 +255,7 @@ public enum Question {
     return locales.stream().map(Locale::toLanguageTag).collect(joining(","));
   }
 
-  private static void require(boolean valid, String fix) {
+  static void require(boolean valid, String fix) {
     if (!valid) {
       throw new IllegalArgumentException(fix);
     }

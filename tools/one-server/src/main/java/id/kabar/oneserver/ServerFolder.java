@@ -39,6 +39,8 @@ public final class ServerFolder {
 
   static final String READABLE_FOLDER = "rwxr-xr-x";
 
+  static final String SUBNET = "KABAR_SUBNET";
+
   private static final String ENV = ".env";
 
   private final Path path;
@@ -158,6 +160,9 @@ public final class ServerFolder {
     for (String file : KABAR_FILES) {
       files.put(file, file.equals("compose.yaml") ? resource(file) : release.read(file));
     }
+    if (variables().getOrDefault(SUBNET, "").isEmpty()) { // any change would replace its network
+      files.put("compose.yaml", resource("compose.yaml").replaceFirst("\\{ipam: .*}", "{}"));
+    }
     files.forEach((file, text) -> write(file, text, READABLE));
     set(Map.of("KABAR_RELEASE", release.root().toString(), "KABAR_VERSION", release.version()));
   }
@@ -198,7 +203,7 @@ public final class ServerFolder {
     return command;
   }
 
-  private String read(String file) {
+  String read(String file) {
     try {
       return Files.readString(path.resolve(file));
     } catch (IOException e) {

@@ -40,6 +40,7 @@ public final class ServerRestore {
   private final Containers containers;
   private final Backups backups;
   private final ServerBackup saving;
+  private final Compose compose;
 
   /** Checks the file and the folder, and changes nothing. */
   public ServerRestore(Path file, Path folder, Release release) {
@@ -50,6 +51,7 @@ public final class ServerRestore {
     this.backup = BackupFile.open(file);
     this.folder = new ServerFolder(path);
     this.release = release;
+    this.compose = compose;
     this.containers = new Containers(folder, compose);
     this.backups = new Backups(folder);
     this.saving = new ServerBackup(folder, compose, clock);
@@ -105,6 +107,7 @@ public final class ServerRestore {
       } else {
         showKeptFiles();
       }
+      new HostSetup(folder, compose.networks()).restore();
       boolean otherRelease = !folder.release().equals(release);
       if (otherRelease) {
         containers.build(release, backups.work());

@@ -118,7 +118,7 @@ secrets:
   orders-key: {file: ./secrets/orders-key}
 
 networks:
-  default: {} # the only one with access to the internet
+  default: {ipam: {config: [{subnet: "${KABAR_SUBNET:?is missing from .env}"}]}} # the only one with access to the internet
   orders: {internal: true}
   notifications: {internal: true}
   events: {internal: true}

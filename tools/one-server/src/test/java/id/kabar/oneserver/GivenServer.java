@@ -41,6 +41,8 @@ final class GivenServer implements Compose, InstantSource {
   /** Runs during each step. */
   Consumer<String> during = _ -> {};
 
+  HostNetworks networks = new HostNetworks("", "", "");
+
   long freeBytes = Long.MAX_VALUE;
 
   /** How often the time of a backup was recorded; the failing step for that is "record". */
@@ -104,6 +106,11 @@ final class GivenServer implements Compose, InstantSource {
     try (Stream<Path> files = Files.list(folder.backups())) {
       return files.filter(file -> !file.endsWith(".lock")).sorted().toList();
     }
+  }
+
+  @Override
+  public HostNetworks networks() {
+    return networks;
   }
 
   /** Each backup is a day later than the previous one. */

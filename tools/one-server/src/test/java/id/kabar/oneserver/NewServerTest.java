@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NewServerTest {
 
   private static final Addresses ADDRESSES = new Addresses(8080, 9082, 9083, null);
+  private static final HostNetworks HOST = new HostNetworks("Main:", "host", "");
 
   @TempDir Path parent;
 
@@ -55,11 +56,36 @@ class NewServerTest {
 
   @Test
   void firstLanguageIsTheDefault() throws IOException {
-    new NewServer(parent, ADDRESSES, Release.running()).write(Map.of(Question.LANGUAGES, "de,fr"));
+    new NewServer(parent, ADDRESSES, Release.running())
+        .write(Map.of(Question.LANGUAGES, "de,fr"), HOST);
 
     assertThat(
             Files.readString(parent.resolve("notification-service.env")).replace("\"", "").lines())
         .contains("EMAIL_LANGUAGE=de", "EMAIL_LANGUAGES=de,fr");
+  }
+
+  @Test
+  void setupFilesHaveThePasswordsAndTheSubnetOfTheSettings() throws IOException {
+    var server = new NewServer(parent, ADDRESSES, Release.running());
+    server.write(
+        Map.of(
+            Question.SHOP_DATABASE,
+            "jdbc:postgresql://db:5432/shop",
+            Question.SUPPORT_USER,
+            "sari"),
+        HOST);
+    ServerFolder folder = server.folder();
+    var orders = EnvFile.parse(folder.read("order-service.env"));
+    var notifications = EnvFile.parse(folder.read("notification-service.env"));
+
+    assertThat(orders).containsEntry("ORDERS_DEFAULT_CURRENCY", "none");
+    assertThat(notifications).hasSize(2).containsEntry("OPERATOR_USERS_SARI_ROLE", "support");
+    assertThat(folder.read("secrets/shop.sql")).contains(orders.get("ORDERS_SHOP_OUTBOX_PASSWORD"));
+    assertThat(folder.read(HostSetup.FILE))
+        .contains(
+            notifications.get("OPERATOR_USERS_SARI_PASSWORD"), folder.variable("KABAR_SUBNET"));
+    assertThat(folder.read("compose.yaml")).contains("${KABAR_SUBNET");
+    assertThat(permissions(parent.resolve(HostSetup.FILE))).isEqualTo("rw-------");
   }
 
   @Test
@@ -70,7 +96,7 @@ class NewServerTest {
     String secrets = Files.readString(folder.resolve(".env"));
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> slower.write(Map.of()))
+        .isThrownBy(() -> slower.write(Map.of(), HOST))
         .withMessageContaining("already holds a deployment");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> write(parent))
@@ -82,7 +108,8 @@ class NewServerTest {
   void leavesNoFileAfterAFailure() {
     var server = new NewServer(parent, ADDRESSES, new Release(parent.resolve("missing"), "1"));
 
-    assertThatThrownBy(() -> server.write(Map.of())).hasMessageContaining("unpack the release");
+    assertThatThrownBy(() -> server.write(Map.of(), HOST))
+        .hasMessageContaining("unpack the release");
     assertThat(parent).isEmptyDirectory();
   }
 
@@ -97,7 +124,7 @@ class NewServerTest {
   }
 
   private static String write(Path folder) {
-    return new NewServer(folder, ADDRESSES, Release.running()).write(Map.of());
+    return new NewServer(folder, ADDRESSES, Release.running()).write(Map.of(), HOST);
   }
 
   private static String permissions(Path file) throws IOException {

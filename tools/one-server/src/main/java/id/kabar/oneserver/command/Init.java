@@ -15,10 +15,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -30,83 +32,35 @@ import tools.jackson.databind.json.JsonMapper;
       "Write a production deployment for Docker Compose, with generated secrets and an API key.",
       "Asks for what the options leave open. Starts nothing, and never overwrites a file."
     })
-@SuppressWarnings("UnusedVariable") // the questions' options are read by name
 public final class Init implements Runnable {
 
-  @Spec private CommandSpec command = CommandSpec.create();
+  /** The name, label and help of each option that answers a {@link Question}. */
+  private static final String ANSWERS =
+      """
+      --shop-name         NAME   Name of the shop in emails.
+      --from              SENDER Sender, as ADDRESS or 'NAME <ADDRESS>'.
+      --provider          NAME   smtp, resend, ses, postmark, sendgrid or http.
+      --smtp-host         HOST   Mail server; host.docker.internal for one on this machine.
+      --smtp-port         PORT   Its port. Default: 587 or 25 with a login, otherwise 25.
+      --smtp-user         NAME   User name, if the mail server requires a login. The login requires TLS.
+      --ses-region        REGION AWS Region of Amazon SES.
+      --ses-access-key-id ID     AWS access key. Default: the instance's role.
+      --http-url          URL    Base URL of the provider http.
+      --secret-file       FILE   File with the provider's password, key or token, or - for standard input. Default: the setting's variable, such as SPRING_MAIL_PASSWORD or EMAIL_RESEND_API_KEY, then a prompt.
+      --currency          CODE   Currency of orders that name none, such as EUR. Default: none, so each order must name one.
+      --time-zone         ZONE   Time zone of the dates in emails, such as Asia/Jakarta.
+      --languages         CODES  Languages of the emails, the default first, such as de,fr. Default: en,id.
+      --shop-database     URL    Database with the table kabar_outbox, such as postgres://localhost/shop or a JDBC URL, without a password. Kabar gets its own user.
+      --allowed-senders   LIST   Addresses and domains that the application's emails may keep as their sender.
+      --support-user      NAME   Account for the support page, with a generated password.
+      --chat-webhook-file FILE   File with the URL of the chat's webhook for alerts, or - for standard input. Default: NOTIFICATION_ALERTS_WEBHOOK_URL.
+      --subnet            CIDR   Private IPv4 range from which the containers connect. Default: a random free /24.
+      """;
+
+  private CommandSpec command = CommandSpec.create();
 
   @Parameters(paramLabel = "FOLDER", description = "A new or empty folder.")
   private Path path = Path.of("");
-
-  @Option(names = "--shop-name", paramLabel = "NAME", description = "Name of the shop in emails.")
-  private @Nullable String shopName;
-
-  @Option(
-      names = "--from",
-      paramLabel = "SENDER",
-      description = "Sender, as ADDRESS or 'NAME <ADDRESS>'.")
-  private @Nullable String from;
-
-  @Option(
-      names = "--provider",
-      paramLabel = "NAME",
-      description = "smtp, resend, ses, postmark, sendgrid or http.")
-  private @Nullable String provider;
-
-  @Option(
-      names = "--smtp-host",
-      paramLabel = "HOST",
-      description = "Mail server; host.docker.internal for one on this machine.")
-  private @Nullable String smtpHost;
-
-  @Option(
-      names = "--smtp-port",
-      paramLabel = "PORT",
-      description = "Its port. Default: 587 or 25 with a login, otherwise 25.")
-  private @Nullable String smtpPort;
-
-  @Option(
-      names = "--smtp-user",
-      paramLabel = "NAME",
-      description = "User name, if the mail server requires a login. The login requires TLS.")
-  private @Nullable String smtpUser;
-
-  @Option(names = "--ses-region", paramLabel = "REGION", description = "AWS Region of Amazon SES.")
-  private @Nullable String sesRegion;
-
-  @Option(
-      names = "--ses-access-key-id",
-      paramLabel = "ID",
-      description = "AWS access key. Default: the instance's role.")
-  private @Nullable String sesAccessKeyId;
-
-  @Option(names = "--http-url", paramLabel = "URL", description = "Base URL of the provider http.")
-  private @Nullable String httpUrl;
-
-  @Option(
-      names = Question.SECRET_OPTION,
-      paramLabel = "FILE",
-      description =
-          "File with the provider's password, key or token, or - for standard input. Default: the setting's variable, such as SPRING_MAIL_PASSWORD or EMAIL_RESEND_API_KEY, then a prompt.")
-  private @Nullable String secretFile;
-
-  @Option(
-      names = "--currency",
-      paramLabel = "CODE",
-      description = "Currency of orders that name none, such as EUR.")
-  private @Nullable String currency;
-
-  @Option(
-      names = "--time-zone",
-      paramLabel = "ZONE",
-      description = "Time zone of the dates in emails, such as Asia/Jakarta.")
-  private @Nullable String timeZone;
-
-  @Option(
-      names = "--languages",
-      paramLabel = "CODES",
-      description = "Languages of the emails, the default first, such as de,fr. Default: en,id.")
-  private @Nullable String languages;
 
   @Option(
       names = "--domain",
@@ -138,6 +92,15 @@ public final class Init implements Runnable {
 
   /** The output of {@code --json}. */
   record Created(String folder, String project, String key, String orders, String operators) {}
+
+  @Spec
+  void addOptions(CommandSpec command) {
+    this.command = command;
+    for (String[] row : ANSWERS.lines().map(line -> line.split(" +", 3)).toList()) {
+      var option = OptionSpec.builder(row[0]).paramLabel(row[1]).description(row[2]);
+      command.addOption(option.type(String.class).build());
+    }
+  }
 
   @Override
   public void run() {
@@ -180,12 +143,16 @@ public final class Init implements Runnable {
         options.put(question.option(), value);
       }
     }
-    options.computeIfPresent(Question.SECRET_OPTION, (_, file) -> readSecret(file));
+    List<String> files = List.of(Question.SECRET_OPTION, Question.CHAT_WEBHOOK.option());
+    if (files.stream().map(options::get).allMatch("-"::equals)) {
+      throw new IllegalArgumentException("Standard input takes one secret. Put one into a file.");
+    }
+    files.forEach(option -> options.computeIfPresent(option, Init::readSecret));
     return options;
   }
 
   /** Without the final line break, and the byte order mark that Windows editors add. */
-  private static String readSecret(String file) {
+  private static String readSecret(String option, String file) {
     try {
       byte[] bytes =
           file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
@@ -193,8 +160,8 @@ public final class Init implements Runnable {
     } catch (IOException e) {
       // The message omits the name, which may be the secret itself.
       throw new IllegalArgumentException(
-          "Cannot read --secret-file (%s). Name a file that contains the secret."
-              .formatted(e.getClass().getSimpleName()),
+          "Cannot read %s (%s). Name a file that contains the secret."
+              .formatted(option, e.getClass().getSimpleName()),
           e);
     }
   }
@@ -205,8 +172,9 @@ public final class Init implements Runnable {
     Terminal.info("");
     Terminal.title("The shop's API key. Store it now; it cannot be shown again:");
     Terminal.info("%n%s%n", created.key());
-    Terminal.title("Start Kabar and send a test email:");
+    Terminal.title("Follow secrets/setup.txt, then start Kabar and send a test email:");
     Terminal.info("%n  cd %s", quoted(created.folder()));
+    Terminal.info("  cat secrets/setup.txt");
     Terminal.info("  docker compose up -d --wait");
     Terminal.info("  %s email test --to YOUR_ADDRESS", kabar);
     Terminal.info("  %s doctor%n", kabar);
@@ -215,7 +183,7 @@ public final class Init implements Runnable {
     Terminal.info(
         "Support page: %s, user operator, OPERATOR_PASSWORD in .env", created.operators());
     Terminal.info("Keep %s: the images are built from it.", release.root());
-    Terminal.info("Next steps: docs/guides/take-an-application-live.md in that folder.");
+    Terminal.info("Next steps: docs/guides/go-live.md in that folder.");
   }
 
   private static void warnIfInUse(int port) {

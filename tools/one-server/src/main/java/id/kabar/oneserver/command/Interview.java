@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects valid answers from options, then from the environment (secrets only), then a prompt. */
@@ -24,6 +25,7 @@ final class Interview {
   private final Map<String, String> environment;
   private final @Nullable Prompt prompt;
   private boolean prompted;
+  private boolean ended;
 
   /**
    * Asks nothing yet.
@@ -56,7 +58,7 @@ final class Interview {
   Map<Question, String> answers() {
     Map<Question, String> answers = new EnumMap<>(Question.class);
     for (Question question : Question.values()) { // before anyone has typed an answer in vain
-      if (!question.isSecret()) {
+      if (!question.option().equals(Question.SECRET_OPTION)) {
         given(question).ifPresent(answer -> answers.put(question, answer));
       }
     }
@@ -103,18 +105,31 @@ final class Interview {
     }
   }
 
-  /** A command line with all required options runs without a question, even in a terminal. */
+  /**
+   * A command line with all required options runs without a question, even in a terminal. One with
+   * some options gets the extra questions only if it answers one of them.
+   */
+  private boolean skips(Question question) {
+    var extras = Stream.of(Question.values()).filter(Question::isExtra).map(Question::option);
+    if (question.isExtra() && !options.isEmpty() && extras.noneMatch(options::containsKey)) {
+      return true;
+    }
+    boolean nextIsAsked = question == Question.CURRENCY && given(Question.TIME_ZONE).isEmpty();
+    return question == Question.SUBNET || (question.isOptional() && !prompted && !nextIsAsked);
+  }
+
   private Optional<String> ask(Question question) {
-    if (prompt == null || (question.isOptional() && !prompted)) {
+    if (prompt == null || ended || skips(question)) {
       return Optional.empty();
     }
     prompted = true;
     while (true) {
       String answer = prompt.ask(question);
-      if (answer == null) {
+      ended = answer == null;
+      if (ended && !question.isExtra()) {
         throw new IllegalArgumentException("The input ended, and nothing was written.");
       }
-      if (answer.isBlank() && question.isOptional()) {
+      if (answer == null || (answer.isBlank() && question.isOptional())) {
         return Optional.empty();
       }
       try {

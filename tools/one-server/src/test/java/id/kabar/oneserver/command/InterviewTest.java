@@ -83,6 +83,39 @@ class InterviewTest {
   }
 
   @Test
+  void withoutOptionsAsksTheExtraQuestionsLastAndAcceptsTheEndOfTheInputThere() {
+    var typed =
+        new ArrayDeque<>(
+            List.of("Toko", "a@toko.example", "resend", "key", "", "UTC", "", "mysql://db/shop"));
+
+    assertThat(new Interview(Map.of(), Map.of(), _ -> typed.poll()).answers())
+        .containsKey(Question.SHOP_DATABASE)
+        .doesNotContainKeys(Question.CURRENCY, Question.SENDERS);
+  }
+
+  @Test
+  void anExtraOptionBringsTheOtherExtraQuestions() {
+    options.putAll(Map.of("--provider", "resend", "--support-user", "sari"));
+    var typed = new ArrayDeque<>(List.of("key", "", "", "", "https://chat.example/1"));
+
+    assertThat(new Interview(options, Map.of(), _ -> typed.remove()).answers())
+        .containsEntry(Question.CHAT_WEBHOOK, "https://chat.example/1");
+  }
+
+  @Test
+  void asksForTheCurrencyOnlyAlongWithARequiredAnswer() {
+    options.putAll(Map.of("--provider", "smtp", "--smtp-host", "mail"));
+    options.remove("--currency");
+    assertThat(new Interview(options, Map.of(), UNUSED).answers())
+        .doesNotContainKey(Question.CURRENCY);
+
+    options.remove("--time-zone");
+    var typed = new ArrayDeque<>(List.of("EUR", "UTC", ""));
+    assertThat(new Interview(options, Map.of(), _ -> typed.remove()).answers())
+        .containsEntry(Question.CURRENCY, "EUR");
+  }
+
+  @Test
   void endsWithTheInput() {
     assertThatIllegalArgumentException()
         .isThrownBy(new Interview(options, Map.of(), _ -> null)::answers)

@@ -1,0 +1,99 @@
+package id.kabar.oneserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostSetupTest {
+
+  private static final String SUBNET = "10.83.7.0/24";
+  private static final String ROUTE = "|-- 10.83.7.0\n /24 link UNICAST\n";
+
+  @TempDir private Path root;
+  private GivenServer server;
+
+  @BeforeEach
+  void createServer() throws IOException {
+    server = new GivenServer(root.resolve("50% off"));
+    server.networks = new HostNetworks("", "bridge 172.17.0.0/16", "");
+  }
+
+  @Test
+  void quotesNamesForPostgresTheShellAndCron() {
+    write("postgres://db/My \"$1\"?currentSchema=App");
+
+    assertThat(server.folder.read("secrets/shop.sql"))
+        .contains("database \"My \"\"$1\"\"\" to", "\"app\".kabar_outbox")
+        .doesNotContain("identified");
+    assertThat(server.folder.read(HostSetup.FILE))
+        .contains("'My \"$1\"' <", "50\\% off/server' --keep 8")
+        .doesNotContain("mysql", "--keep 24", "Sign in");
+  }
+
+  @Test
+  void quotesNamesForMysql() {
+    write("mariadb://db/my-`shop");
+
+    assertThat(server.folder.read("secrets/shop.sql")).contains("on `my-``shop`.kabar_outbox");
+    assertThat(server.folder.read(HostSetup.FILE)).contains("[mysqld]").doesNotContain("pg_hba");
+  }
+
+  @Test
+  void restoreKeepsAFreeSubnetAndPointsTheCronLineToItsFolder() throws IOException {
+    write("postgres://db/shop");
+
+    ServerFolder restored = restoreInto(root.resolve("new"));
+
+    assertThat(restored.variable("KABAR_SUBNET")).isEqualTo(SUBNET);
+    assertThat(restored.read(HostSetup.FILE)).contains("--folder " + restored + " --keep 8");
+  }
+
+  @Test
+  void restoreBesideTheOldNetworkChoosesAnotherSubnet() throws IOException {
+    write("postgres://db/shop");
+    server.networks = new HostNetworks(ROUTE, "kabar-old_default " + SUBNET, "");
+
+    ServerFolder restored = restoreInto(root.resolve("new"));
+
+    assertThat(restored.read(HostSetup.FILE))
+        .contains("kabar " + restored.variable("KABAR_SUBNET"))
+        .doesNotContain(SUBNET);
+  }
+
+  @Test
+  void restoreInPlaceChangesTheSubnetOnlyIfItIsCertainlyAnothers() throws IOException {
+    write("postgres://db/shop");
+
+    assertThat(subnetAfterRestoreInPlace("kabar-old_default " + SUBNET)).isEqualTo(SUBNET);
+    assertThat(subnetAfterRestoreInPlace("")).as("Docker did not respond").isEqualTo(SUBNET);
+    assertThat(subnetAfterRestoreInPlace("shop_default " + SUBNET)).isNotEqualTo(SUBNET);
+  }
+
+  @Test
+  void folderWithoutASubnetKeepsItsNetworkInARestoreAndAnUpgrade() throws IOException {
+    assertThat(restoreInto(root.resolve("new")).read("compose.yaml")).contains("default: {} #");
+    server.upgrade("1.10.0");
+    assertThat(server.folder.read("compose.yaml")).contains("default: {} #");
+  }
+
+  private void write(String url) {
+    server.folder.set(Map.of("KABAR_SUBNET", SUBNET));
+    new HostSetup(server.folder, server.networks)
+        .write(Map.of(Question.SHOP_DATABASE, Question.SHOP_DATABASE.read(url)), "a", "b");
+  }
+
+  private String subnetAfterRestoreInPlace(String networks) throws IOException {
+    server.networks = new HostNetworks(ROUTE, networks, "");
+    return restoreInto(server.folder.path()).variable("KABAR_SUBNET");
+  }
+
+  private ServerFolder restoreInto(Path target) throws IOException {
+    server.restore(server.backUp(null), target, "1.9.0");
+    return ServerFolder.open(target);
+  }
+}
