@@ -39,8 +39,7 @@ class DownloadsIT {
   @ParameterizedTest
   @CsvSource({
     "docs/guides/run-kabar.md, kabar-VERSION.sha256",
-    "docs/guides/take-an-application-live.md, kabar-VERSION.tar.gz",
-    "docs/guides/take-an-application-live.md, kabar_mail-VERSION-py3-none-any.whl",
+    "docs/guides/go-live.md, kabar-VERSION.tar.gz",
     "integrations/django/README.md, kabar_mail-VERSION-py3-none-any.whl",
     "integrations/php/README.md, kabar-mailer-VERSION.zip",
     "integrations/spring/README.md, kabar-spring-boot-starter-VERSION.jar",

@@ -45,8 +45,8 @@ class OneServerIT extends ServerWithShop {
     initAndStart();
     assertThat(ServiceClient.of(shop.service()).call("POST", "/payments", Map.of()).status())
         .isEqualTo(401);
-    assertThat(sh(guideBlock(".Subnet"))).containsPattern("^[\\d.]+/\\d+");
-    assertThat(sh(guideBlock("kabar email test"))).contains("The provider accepted the email");
+    assertThat(sh(guideBlock("kabar email test").lines().toList().get(1)))
+        .contains("The provider accepted the email");
     awaitEmail("you");
     crashRelay();
     sell("row-before");

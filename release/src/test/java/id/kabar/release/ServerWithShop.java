@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 abstract class ServerWithShop {
 
-  private static final Path GUIDE = Path.of("../docs/guides/take-an-application-live.md");
+  private static final Path GUIDE = Path.of("../docs/guides/go-live.md");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");
 
   @TempDir Path home;
@@ -66,18 +65,18 @@ abstract class ServerWithShop {
     release = UnpackedRelease.shared();
     folder = home;
     String init =
-        guideBlock("--smtp-port 1025")
+        guideBlock("kabar init")
+            .replaceFirst("--domain .*", guideBlock("--smtp-port 1025"))
+            .replace("localhost", "shop")
             .replace("kabar init ~/kabar", "init server")
             .replace("host.docker.internal", "mail");
     JsonNode created =
         json(
-            "%s --orders-port %s --operator-port %s --webhook-port %s"
+            "%s --currency IDR --orders-port %s --operator-port %s --webhook-port %s"
                 .formatted(init, ordersPort, Ports.free(), webhookPort));
     enter(home.resolve("server"));
     addMailServer();
     addShopDatabase();
-    addSettings("notification-service.env", guideBlock("EMAIL_ALLOWED_SENDERS"));
-    addSettings("notification-service.env", guideBlock("OPERATOR_USERS"));
     sh("docker compose up -d --wait");
     shop =
         ServiceClient.of(URI.create("http://127.0.0.1:" + ordersPort))
@@ -129,14 +128,14 @@ abstract class ServerWithShop {
                 run("docker compose exec -T shop pg_isready --host=127.0.0.1 </dev/null").code()
                     == 0);
     inShop(Files.readString(Path.of("../examples/sql/postgresql.sql")));
-    inShop(guideBlock("create user"));
-    addSettings(
-        "order-service.env",
-        guideBlock("ORDERS_SHOP_OUTBOX_URL").replace("host.docker.internal", "shop"));
-  }
-
-  private void addSettings(String file, String lines) throws IOException {
-    Files.writeString(folder.resolve(file), lines + "\n", StandardOpenOption.APPEND);
+    inShop(Files.readString(folder.resolve("secrets/shop.sql")));
+    // Kabar gets in only by the generated rule, so it must keep its subnet in every new network.
+    sh(
+        """
+        { echo 'local all all trust'; grep scram-sha-256 secrets/setup.txt; } |
+          docker compose exec -T shop sh -c 'cat >"$PGDATA/pg_hba.conf"'
+        """);
+    inShop("select pg_reload_conf()");
   }
 
   /** Returns the guide's first code block that contains the text. */
