@@ -29,59 +29,64 @@ enum Alert {
       "Emails are sent in time again"),
   EVENTS_UNREAD(
       5,
-      "Events are not read from Kafka, so emails are delayed",
-      "Check that Kafka is running. `kabar doctor` and notification-service's log show the cause.",
-      "Events are read from Kafka again"),
+      "Events are not read from Kafka",
+      "Check that Kafka is running. notification-service's log shows the cause.",
+      "Emails no longer wait in Kafka"),
   ORDER_SERVICE_UNAVAILABLE(
       5,
-      "Requests to order-service fail, so emails are delayed",
-      "Check that order-service and its database are running. `kabar doctor` shows the cause.",
-      "Requests to order-service succeed again"),
+      "Requests to order-service fail",
+      "Check that order-service and its database are running.",
+      "Emails no longer wait for order-service"),
   EMAILS_EXPIRED(
       1,
-      "Emails expired, so their recipients may have got none",
+      "Emails expired",
       "Run `kabar emails --state EXPIRED`. The history of each shows the cause, such as a misspelt kind.",
       "No email has expired for an hour"),
   SENDING_SUSPENDED(
       2,
       "Sending is suspended",
       "Run `kabar notifications status` for the cause and the fix.",
-      "Sending is no longer suspended"),
+      "Emails can be sent again"),
+  FALLBACK_ACTIVE(
+      2,
+      "The primary provider takes no emails",
+      "Run `kabar notifications status` for the cause and the fix.",
+      "Emails go through the primary provider again"),
   LEDGER_NOT_VERIFIED(
       2,
       "Sending is suspended until the ledger is verified",
-      "Verification requires Kafka. Start Kafka, or run `kabar doctor` for the cause.",
-      "The ledger is verified"),
+      "Verification requires Kafka. Check that Kafka is running and reachable.",
+      "Emails no longer wait for the ledger to be verified"),
   REPORTS_REJECTED(
       5,
-      "Kabar rejected reports from the shop, so customers got no email",
+      "Kabar rejected reports from the shop",
       "Run `kabar rejected` and `kabar shop-outbox`, then fix and repeat each report, or dismiss it.",
-      "No rejected report is open"),
+      "No rejected email or report is open"),
   OUTBOX_LATE(
       1,
-      "Kabar's outbox is late, so emails are delayed",
+      "Kabar's outbox is late",
       "Check that Kafka and outbox-relay are running. `kabar outbox status` shows a pause and parked events.",
-      "Kabar's outbox is no longer late"),
+      "Emails no longer wait in Kabar's outbox"),
   SHOP_OUTBOX_LATE(
       2,
-      "The shop's outbox is late, so emails are delayed",
-      "Run `kabar shop-outbox` and `kabar doctor` for the cause.",
-      "The shop's outbox is no longer late"),
+      "The shop's outbox is late",
+      "Run `kabar shop-outbox` for the rows and their errors.",
+      "Emails no longer wait in the shop's outbox"),
   SHOP_OUTBOX_UNREADABLE(
       2,
-      "The shop's outbox cannot be read, so its rows cause no emails",
-      "Run `kabar doctor` for the cause. The rows are applied automatically after the fix.",
-      "The shop's outbox can be read again"),
+      "The shop's outbox cannot be read",
+      "Check the shop's database and its table kabar_outbox. The rows are applied automatically after the fix.",
+      "Emails in the shop's outbox can be read again"),
   EVENTS_MISSING(
       2,
-      "Events are missing, so customers got no email",
+      "Events are missing",
       "Run `kabar reconcile` to list them and to see why they are not recovered.",
-      "No event is missing"),
+      "No email is missing"),
   RECONCILIATION_FAILING(
       5,
       "Reconciliation fails",
       "Check that order-service and Kafka are running and reachable. `kabar reconcile` shows the cause.",
-      "Reconciliation no longer fails");
+      "Late and missing emails can be detected again");
 
   private final int delayMinutes;
   private final String problem;

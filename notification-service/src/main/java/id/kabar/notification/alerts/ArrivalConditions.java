@@ -49,7 +49,7 @@ record ArrivalConditions(
         new Observation(
             Alert.RECONCILIATION_FAILING,
             events.reconciliationFails(),
-            "Emails may be delayed, and Kabar cannot detect missing events."));
+            "Kabar cannot detect late or missing events."));
     events
         .unpublishedFor(Flow.LATE_AFTER)
         .ifPresent(late -> found.add(of(Alert.OUTBOX_LATE, late)));

@@ -78,12 +78,8 @@ record Flow(
   }
 
   static Flow unknown(Instant since, String detail) {
-    var cause =
-        new Cause(
-            null,
-            "The check did not complete",
-            detail,
-            "Run `kabar doctor`, and read notification-service's log.");
+    String fix = "Check notification-service's database, and read the service's log.";
+    var cause = new Cause(null, "The check did not complete", detail, fix);
     return new Flow(State.UNKNOWN, since, true, false, List.of(cause));
   }
 

@@ -12,7 +12,7 @@ import org.springframework.util.StringUtils;
 
 /** Shows the pages' answer in {@code kabar doctor}. */
 @Component
-record FlowDiagnostic(FlowMonitor monitor) implements Diagnostic {
+record FlowDiagnostic(FlowMonitor monitor, Messages messages) implements Diagnostic {
 
   /** Their own checks decide whether they are errors: a pause, for example, is none. */
   private static final Set<Alert> RATED_ELSEWHERE =
@@ -46,8 +46,8 @@ record FlowDiagnostic(FlowMonitor monitor) implements Diagnostic {
     };
   }
 
-  private static List<Finding> findings(String headline, Flow flow) {
-    String start = headline + Messages.since(requireNonNull(flow.since()));
+  private List<Finding> findings(String headline, Flow flow) {
+    String start = headline + messages.since(requireNonNull(flow.since()));
     return flow.causes().stream()
         .map(
             cause -> {

@@ -1,8 +1,8 @@
 package id.kabar.notification.alerts;
 
 import id.kabar.notification.content.templates.Links;
+import id.kabar.notification.settings.EmailSettings;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.springframework.beans.factory.annotation.Value;
@@ -16,19 +16,19 @@ import org.springframework.stereotype.Component;
 @Component
 class Messages {
 
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
+  private final DateTimeFormatter times;
   private final String sender;
   private final String pages;
 
-  Messages(AlertSettings settings, @Value("${email.shop.name:}") String shop) {
+  Messages(AlertSettings settings, @Value("${email.shop.name:}") String shop, EmailSettings email) {
     if (Links.httpUrl(settings.operatorUrl()).isEmpty()) {
       throw new InvalidConfigurationPropertyValueException(
           "notification.alerts.operator-url",
           settings.operatorUrl(),
           "Use a URL such as https://kabar.shop.example.");
     }
+    this.times =
+        DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm VV", Locale.ROOT).withZone(email.timeZone());
     this.sender = shop.isBlank() ? "Kabar" : "Kabar, " + shop;
     this.pages = settings.operatorUrl().replaceFirst("/*$", "/");
   }
@@ -38,13 +38,13 @@ class Messages {
     Alert alert = observation.alert();
     String time = since(since);
     return observation.holds()
-        ? problem("Problem: " + alert.problem() + time, observation)
+        ? problem("Problem: " + effect(observation) + time, observation)
         : message("Resolved: " + alert.resolution() + time, "No action is needed.", alert.page());
   }
 
   String about(WrongAddresses wrong) {
     return message(
-        "Notice: Some emails had a wrong address or a full mailbox.",
+        "Notice: Some customers got no email, because of a wrong address or a full mailbox.",
         "Emails that wait for support: "
             + wrong.open()
             + ".\nCorrect each address, or mark the email as handled.",
@@ -52,26 +52,26 @@ class Messages {
   }
 
   String reminder(Observation observation) {
-    return problem("Still open: " + observation.alert().problem() + ".", observation);
+    return problem("Still open: " + effect(observation) + ".", observation);
   }
 
   String databaseFails(Instant since) {
     return message(
-        "Problem: The database of notification-service is failing" + since(since),
-        "Emails and other alerts may wait until it recovers.\nCheck whether its disk is full and whether PostgreSQL runs. Start with `kabar doctor`.",
+        "Problem: Customers' emails may be delayed" + since(since),
+        "The database of notification-service is failing. Other alerts may wait until it recovers.\nCheck whether its disk is full and whether PostgreSQL runs. Start with `kabar doctor`.",
         "");
   }
 
   String databaseRecovered(Instant since) {
     return message(
-        "Resolved: The database of notification-service works again" + since(since),
+        "Resolved: Emails no longer wait for the database of notification-service" + since(since),
         "No action is needed.",
         "");
   }
 
   /** Ends a sentence. */
-  static String since(Instant time) {
-    return " (since " + TIME.format(time) + ").";
+  String since(Instant time) {
+    return " (since " + times.format(time) + ").";
   }
 
   String test() {
@@ -80,7 +80,29 @@ class Messages {
 
   private String problem(String headline, Observation observation) {
     Alert alert = observation.alert();
-    return message(headline, observation.detail() + "\n" + alert.advice(), alert.page());
+    String body = alert.problem() + ". " + observation.detail() + "\n" + alert.advice();
+    String more = observation.delay() == null ? "" : " `kabar doctor` checks every step.";
+    return message(headline, body + more, alert.page());
+  }
+
+  private static String effect(Observation observation) {
+    return switch (observation.alert()) {
+      case DEAD_LETTERS_OPEN, MANY_WRONG_ADDRESSES, EMAILS_EXPIRED, REPORTS_REJECTED ->
+          "Some customers may have got no email";
+      case BACKUP_OVERDUE -> "Customers are not affected, but Kabar's data is at risk";
+      case FALLBACK_ACTIVE -> "Customers' emails go through the fallback provider";
+      case EMAILS_LATE,
+          EVENTS_UNREAD,
+          EVENTS_MISSING,
+          ORDER_SERVICE_UNAVAILABLE,
+          SENDING_SUSPENDED,
+          LEDGER_NOT_VERIFIED,
+          OUTBOX_LATE,
+          SHOP_OUTBOX_LATE,
+          SHOP_OUTBOX_UNREADABLE,
+          RECONCILIATION_FAILING ->
+          "Customers' emails " + (observation.delay() == null ? "may be" : "are") + " delayed";
+    };
   }
 
   private String message(String headline, String body, String page) {

@@ -11,6 +11,7 @@ import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.sending.state.SuspensionReason;
 import id.kabar.notification.store.Overdue;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -36,15 +37,14 @@ record SendingConditions(
     long minutes = Duration.ofMillis(pending.oldestMillis()).toMinutes();
     String age = minutes == 0 ? "." : "; the oldest has waited " + minutes + " min.";
     String waiting = "Waiting emails: " + pending.emails() + age;
-    Observation suspended = suspension(sending.refresh(), waiting);
-    Observation unverified =
-        new Observation(
-                Alert.LEDGER_NOT_VERIFIED, ledger.state() == LedgerState.UNVERIFIED, waiting)
-            .delaying(null);
-    if (suspended.delay() != null || unverified.holds()) {
-      return List.of(suspended, unverified); // late emails would be a second incident for one cause
+    SendingStatus status = sending.refresh();
+    List<Observation> found = new ArrayList<>(suspension(status, waiting));
+    boolean unverified = ledger.state() == LedgerState.UNVERIFIED;
+    found.add(new Observation(Alert.LEDGER_NOT_VERIFIED, unverified, waiting).delaying(null));
+    if (found.stream().allMatch(each -> each.delay() == null)) { // one incident for one cause
+      found.add(lateEmails(status.reason() != null));
     }
-    return List.of(suspended, unverified, lateEmails(suspended.holds()));
+    return found;
   }
 
   private Observation lateEmails(boolean suspended) {
@@ -61,14 +61,17 @@ record SendingConditions(
   }
 
   /** With a fallback provider or a mere rate limit, only late emails are a delay. */
-  private Observation suspension(SendingStatus status, String waiting) {
+  private List<Observation> suspension(SendingStatus status, String waiting) {
     boolean fallback = routes.activeFallback().isPresent();
-    String detail =
-        cause(status) + (fallback ? "Emails go through the fallback provider. " : "") + waiting;
-    var observed = new Observation(Alert.SENDING_SUSPENDED, status.reason() != null, detail);
+    String detail = cause(status) + waiting;
+    var observed =
+        new Observation(Alert.SENDING_SUSPENDED, status.reason() != null && !fallback, detail);
+    if (!observed.holds()) { // the failure of the fallback must not resolve its incident
+      return List.of(observed, new Observation(Alert.FALLBACK_ACTIVE, fallback, detail));
+    }
     boolean rateLimit = status.reason() == SuspensionReason.THROTTLED && !status.quota();
     String cause = status.describe().replaceFirst("\\.?$", ". ") + waiting;
-    return fallback || rateLimit ? observed : observed.delaying(status.since(), cause);
+    return List.of(rateLimit ? observed : observed.delaying(status.since(), cause));
   }
 
   /** Not the status's own description, which quotes the provider or the operator. */

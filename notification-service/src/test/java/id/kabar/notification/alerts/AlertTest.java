@@ -25,7 +25,7 @@ class AlertTest {
           case BACKUP_OVERDUE -> rule("notification", "BackupOverdue");
           case EMAILS_LATE, EVENTS_UNREAD, ORDER_SERVICE_UNAVAILABLE ->
               rule("notification", "EmailsDelayed");
-          case SENDING_SUSPENDED -> rule("notification", "ProviderNotCalled");
+          case SENDING_SUSPENDED, FALLBACK_ACTIVE -> rule("notification", "ProviderNotCalled");
           case EMAILS_EXPIRED -> rule("notification", "EmailsExpired");
           case LEDGER_NOT_VERIFIED -> rule("notification", "LedgerNotVerified");
           case EVENTS_MISSING -> rule("notification", "EventsMissing");
@@ -37,6 +37,12 @@ class AlertTest {
         };
 
     assertThat(rule).containsEntry("for", alert.delay().toMinutes() + "m");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void adviceSuitsTheReaderOfDoctor(Alert alert) {
+    assertThat(alert.advice()).doesNotContain("doctor");
   }
 
   @Test

@@ -73,13 +73,13 @@ class AlertsIT extends SeveralInstances {
     assertThat(channel.messages)
         .singleElement()
         .asString()
-        .startsWith("[Kabar, Toko Ani] Problem: Sending is suspended")
+        .startsWith("[Kabar, Toko Ani] Problem: Customers' emails are delayed")
         .contains("An operator or a restore paused it. Waiting emails: 0.")
         .doesNotContain("ani@example.com");
 
     operator.post("/provider/resume", Map.of("reason", "test"));
     runForMinutes(7);
-    assertThat(channel.messages).hasSize(2).last().asString().contains("Resolved: Sending");
+    assertThat(channel.messages).hasSize(2).last().asString().contains("Resolved: Emails can");
   }
 
   @Test
@@ -97,7 +97,7 @@ class AlertsIT extends SeveralInstances {
         .hasSize(2)
         .last()
         .asString()
-        .contains("Still open: Sending is suspended.", "Waiting emails: 0.");
+        .contains("Still open: Customers' emails are delayed.", "Waiting emails: 0.");
   }
 
   @Test
@@ -199,7 +199,7 @@ class AlertsIT extends SeveralInstances {
 
     operator.post("/provider/resume", Map.of("reason", "test"));
     runForMinutes(6);
-    assertThat(channel.messages).singleElement().asString().contains("Resolved: Sending");
+    assertThat(channel.messages).singleElement().asString().contains("Resolved: Emails can");
   }
 
   @Test
@@ -212,7 +212,7 @@ class AlertsIT extends SeveralInstances {
     incidents.markPosted(resolution);
 
     runForMinutes(3);
-    assertThat(channel.messages).singleElement().asString().contains("Problem: Sending");
+    assertThat(channel.messages).singleElement().asString().contains("Sending is suspended");
   }
 
   private void givenAnUnpostedResolution() {

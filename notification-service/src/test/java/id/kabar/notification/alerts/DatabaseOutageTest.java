@@ -6,6 +6,7 @@ import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.reset;
 
+import id.kabar.notification.settings.GivenSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Instant;
@@ -33,7 +34,8 @@ class DatabaseOutageTest {
           mock(),
           incidents,
           webhook,
-          new DatabaseOutage(webhook, new Messages(settings, ""), () -> now));
+          new DatabaseOutage(
+              webhook, new Messages(settings, "", GivenSettings.email()), () -> now));
 
   @Test
   void postsOnceAfterTwoMinutesAndOnceOnRecovery() {
@@ -44,12 +46,16 @@ class DatabaseOutageTest {
     assertThat(channel.messages)
         .singleElement()
         .asString()
-        .contains("Problem: The database", "10:00 UTC", "disk is full")
+        .contains("Problem: Customers' emails", "The database", "10:00 UTC", "disk is full")
         .doesNotContain("ani@");
 
     failFor(300);
     runFor(300);
-    assertThat(channel.messages).hasSize(2).last().asString().contains("Resolved: The database");
+    assertThat(channel.messages)
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("Resolved: Emails no longer wait");
 
     failFor(125);
     assertThat(channel.messages).hasSize(3);

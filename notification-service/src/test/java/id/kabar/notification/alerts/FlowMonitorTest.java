@@ -27,6 +27,7 @@ import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.sending.state.SuspensionReason;
+import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Overdue;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
@@ -67,6 +68,8 @@ class FlowMonitorTest {
       new SendingConditions(sending, routes, inbox, failedCalls, ledger);
   private final ArrivalConditions ofArrival =
       new ArrivalConditions(events, client, orders, directory, clock);
+  private final Messages messages =
+      new Messages(new AlertSettings(null, "http://localhost"), "", GivenSettings.email());
   private FlowMonitor monitor;
 
   @BeforeEach
@@ -129,7 +132,7 @@ class FlowMonitorTest {
                 List.of()));
     assertThat(flow.causes().stream().map(Flow.Cause::code).filter(Objects::nonNull))
         .containsExactlyElementsOf(Stream.ofNullable(cause).toList());
-    assertThat(new FlowDiagnostic(monitor).run())
+    assertThat(new FlowDiagnostic(monitor, messages).run())
         .extracting(Finding::severity)
         .containsExactly(doctor);
   }
@@ -138,7 +141,8 @@ class FlowMonitorTest {
   void doctorSaysThatTheLatestEmailsFailed() {
     given("two-refused");
 
-    assertThat(new FlowDiagnostic(monitor).run().getFirst().message()).contains("did not accept");
+    assertThat(new FlowDiagnostic(monitor, messages).run().getFirst().message())
+        .contains("did not accept");
   }
 
   @Test
@@ -150,6 +154,35 @@ class FlowMonitorTest {
             "The provider rejects the account. Waiting emails: 7; the oldest has waited 3 min.");
     assertThat(monitor.current().causes().getFirst().detail())
         .contains(PROVIDERS_TEXT + ". Waiting emails: 7;");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "outage, are delayed, true",
+    "rate-limit, may be delayed, true",
+    "outage fallback, go through the fallback provider, false"
+  })
+  void chatBeginsWithWhatCustomersNotice(String faults, String effect, boolean suspended) {
+    Stream.of(faults.split(" ", -1)).forEach(this::given);
+
+    assertThat(ofSending.observe())
+        .filteredOn(Observation::holds)
+        .map(each -> messages.about(each, START))
+        .singleElement()
+        .asString()
+        .startsWith("[Kabar] Problem: Customers' emails " + effect)
+        .matches(text -> text.contains("suspended") == suspended);
+  }
+
+  @Test
+  void onlyThePrimaryProviderEndsTheIncidentOfTheFallback() {
+    assertThat(ofSending.observe()).extracting(Observation::alert).contains(Alert.FALLBACK_ACTIVE);
+
+    given("outage");
+
+    assertThat(ofSending.observe())
+        .extracting(Observation::alert)
+        .doesNotContain(Alert.FALLBACK_ACTIVE);
   }
 
   @Test

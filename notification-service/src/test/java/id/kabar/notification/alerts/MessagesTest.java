@@ -3,6 +3,7 @@ package id.kabar.notification.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import id.kabar.notification.settings.GivenSettings;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,11 @@ class MessagesTest {
 
   @Test
   void namesTheShopTheProblemTheCountTheFixAndThePage() {
-    var messages = new Messages(new AlertSettings(null, "https://shop.example/kabar/"), "Toko Ani");
+    var messages =
+        new Messages(
+            new AlertSettings(null, "https://shop.example/kabar/"),
+            "Toko Ani",
+            GivenSettings.email("time-zone", "Asia/Jakarta"));
 
     assertThat(
             messages.about(
@@ -20,8 +25,8 @@ class MessagesTest {
                 SINCE))
         .isEqualTo(
             """
-            [Kabar, Toko Ani] Problem: Emails need an operator (since 2026-12-24 10:00 UTC).
-            Emails that need attention: 3.
+            [Kabar, Toko Ani] Problem: Some customers may have got no email (since 2026-12-24 17:00 Asia/Jakarta).
+            Emails need an operator. Emails that need attention: 3.
             Open the dead letters, and replay or discard each one.
             https://shop.example/kabar/dead-letters/\
             """);
@@ -29,16 +34,20 @@ class MessagesTest {
 
   @Test
   void reportsTheEndWithoutAShopName() {
-    var messages = new Messages(new AlertSettings(null, "http://localhost:9082"), "");
+    var messages =
+        new Messages(new AlertSettings(null, "http://localhost:9082"), "", GivenSettings.email());
 
     assertThat(messages.about(new Observation(Alert.EVENTS_MISSING, false, ""), SINCE))
-        .startsWith("[Kabar] Resolved: No event is missing (since 2026-12-24 10:00 UTC).")
+        .startsWith("[Kabar] Resolved: No email is missing (since 2026-12-24 10:00 UTC).")
         .endsWith("\nhttp://localhost:9082/");
   }
 
   @Test
   void rejectsAnOperatorUrlThatIsNoLink() {
-    assertThatThrownBy(() -> new Messages(new AlertSettings(null, "kabar.shop.example"), ""))
+    assertThatThrownBy(
+            () ->
+                new Messages(
+                    new AlertSettings(null, "kabar.shop.example"), "", GivenSettings.email()))
         .hasMessageContaining("notification.alerts.operator-url");
   }
 }
