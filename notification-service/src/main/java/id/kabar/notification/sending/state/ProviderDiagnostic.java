@@ -83,8 +83,9 @@ class ProviderDiagnostic implements Diagnostic {
                     + result));
   }
 
-  private static Finding state(SendingStatus status) {
-    String suspended = "Sending is suspended: " + status.describe();
+  private Finding state(SendingStatus status) {
+    String which = sending.needsFallback() ? " through " + providers.primary().name() : "";
+    String suspended = "Sending" + which + " is suspended: " + status.describe();
     return switch (status.reason()) {
       case null ->
           status.forced()

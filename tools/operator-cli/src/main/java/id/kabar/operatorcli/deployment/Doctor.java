@@ -1,11 +1,15 @@
 package id.kabar.operatorcli.deployment;
 
+import static java.util.Comparator.comparing;
+import static java.util.function.Predicate.not;
+
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,6 +38,9 @@ public final class Doctor implements Callable<Integer> {
           "ERROR",
           "The disk of the data folder is full, which stops PostgreSQL and Kafka.",
           "Free space on it, then run `./kabar down` and `./kabar up -d` with the same options.");
+
+  /** The errors of these checks delay no email. */
+  private static final Set<String> NO_DELAY = Set.of("backup", "alerts", "operators", "outcomes");
 
   @Mixin private DeploymentOption on = new DeploymentOption();
 
@@ -67,7 +74,8 @@ public final class Doctor implements Callable<Integer> {
       Terminal.info(
           JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
     } else {
-      Terminal.title("%nErrors: %s, warnings: %s.", report.errors(), report.warnings());
+      printSummary(findings);
+      Terminal.title("Errors: %s, warnings: %s.", report.errors(), report.warnings());
     }
     return report.errors() > 0 || (strict && report.warnings() > 0) ? 1 : 0;
   }
@@ -75,9 +83,32 @@ public final class Doctor implements Callable<Integer> {
   private List<Finding> shown(String title, List<Finding> findings) {
     if (!json) {
       Terminal.title(title);
-      findings.forEach(Doctor::print);
+      findings.stream().filter(not(Doctor::isFlow)).forEach(Doctor::print);
     }
     return findings;
+  }
+
+  private static void printSummary(List<Finding> findings) {
+    List<Finding> flow = findings.stream().filter(Doctor::isFlow).toList();
+    Terminal.title("%nAre emails flowing?%s", flow.isEmpty() ? " Not checked." : "");
+    flow.forEach(Doctor::print);
+    var first = findings.stream().filter(it -> it.fix() != null).min(comparing(Doctor::rank));
+    if (first.isPresent() && !isFlow(first.get())) {
+      Terminal.title("Fix first (%s)", first.get().service());
+      print(first.get());
+    }
+  }
+
+  /** Errors precede warnings. The flow follows its possible causes, and precedes the rest. */
+  private static int rank(Finding finding) {
+    if (!finding.severity().equals("ERROR")) {
+      return isFlow(finding) ? 3 : 4;
+    }
+    return NO_DELAY.contains(finding.check()) ? 2 : isFlow(finding) ? 1 : 0;
+  }
+
+  private static boolean isFlow(Finding finding) {
+    return finding.check().equals("flow");
   }
 
   private static List<Finding> examine(

@@ -1,5 +1,6 @@
 package id.kabar.operatorcli.deployment;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.operatorcli.CommandRun;
@@ -11,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +101,46 @@ class DoctorTest {
       assertThat(run.output()).contains("No standby").doesNotContain("backup");
       assertThat(run.code()).isOne();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # findings,                             last line before the counts
+          flow:OK provider:OK,                    flow: found
+          topics:WARNING flow:OK,                 Fix: topics
+          topics:WARNING flow:OK alerts:ERROR,    Fix: alerts
+          alerts:WARNING flow:WARNING,            Fix: flow
+          alerts:ERROR flow:WARNING,              Fix: alerts
+          alerts:ERROR flow:ERROR,                Fix: flow
+          flow:ERROR order-service:ERROR,         Fix: order-service
+          alerts:ERROR flow:ERROR provider:ERROR, Fix: provider
+          provider:OK,                            Not checked.
+          """)
+  void endsWithTheFlowAndTheFirstThingToFix(String findings, String last) throws IOException {
+    String checks = Stream.of(findings.split(" ", -1)).map(DoctorTest::check).collect(joining(","));
+    Iterator<String> reports =
+        List.of(
+                "{'service':'order-service'}",
+                "{'service':'outbox-relay'}",
+                "{'service':'notification-service','checks':[" + checks + "]}")
+            .iterator();
+    try (var deployment = new FakeDeployment(_ -> reports.next().replace('\'', '"'))) {
+      String[] parts = deployment.kabar("doctor").output().split("Are emails flowing", -1);
+
+      assertThat(parts).hasSize(2);
+      assertThat(parts[0]).doesNotContain("flow:");
+      assertThat(parts[1])
+          .containsOnlyOnce(last)
+          .containsPattern(last + "\\RErrors: \\d, warnings: \\d\\.$");
+    }
+  }
+
+  private static String check(String nameAndSeverity) {
+    String[] words = nameAndSeverity.split(":", -1);
+    return "{'name':'%s','findings':[{'severity':'%s','message':'found','fix':%s}]}"
+        .formatted(words[0], words[1], words[1].equals("OK") ? "null" : "'" + words[0] + "'");
   }
 
   private static FakeDeployment withoutStandby() throws IOException {
