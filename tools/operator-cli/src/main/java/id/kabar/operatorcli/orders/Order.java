@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -340,9 +341,9 @@ public final class Order implements Runnable {
 
   private static void print(JsonNode order) {
     Terminal.title(Table.sentence(order, titleOf(order)));
-    if (order.hasNonNull("verdict")) {
-      Terminal.info("%s%n", text(order, "verdict"));
-    }
+    steps(order, "REPORT_REJECTED")
+        .limit(1)
+        .forEach(it -> Terminal.caution("%s.", text(it, "plain")));
     Map<String, String> labels = printEmails(order.path("emails"));
     for (JsonNode step : order.path("steps")) {
       Terminal.info(
@@ -353,15 +354,20 @@ public final class Order implements Runnable {
           step.hasNonNull("detail") ? " (" + text(step, "detail") + ")" : "");
     }
     for (JsonNode wait : order.path("waits")) {
+      if (steps(order, "RECEIVED|SENT_AGAIN")
+          .anyMatch(it -> it.path("email").equals(wait.get("email")))) {
+        continue; // once an email is queued, its sentence names the cause
+      }
       Terminal.caution(
-          "%sWaiting for %s%s",
-          labels.getOrDefault(text(wait, "email"), ""),
-          text(wait, "why"),
-          wait.hasNonNull("until") ? ", until " + time(wait, "until") : "");
+          "%sWaiting for %s", labels.getOrDefault(text(wait, "email"), ""), text(wait, "why"));
     }
     if (order.hasNonNull("note")) {
       Terminal.caution("%s", text(order, "note"));
     }
+  }
+
+  private static Stream<JsonNode> steps(JsonNode order, String codes) {
+    return order.path("steps").valueStream().filter(step -> text(step, "step").matches(codes));
   }
 
   /** Returns, by email id, the label that links a step to its row if there are several. */
@@ -379,25 +385,33 @@ public final class Order implements Runnable {
               + (isOriginal(email) && email.hasNonNull("otherRecipient")
                   ? ", to " + text(email, "otherRecipient")
                   : "");
-      table.row(number, kind, text(email, "state"), time(email, "at"), text(email, "id"));
+      String state = text(email, "state");
+      boolean retried = state.equals("DEAD_LETTER") && text(email, "nextActor").equals("KABAR");
+      table.row(number, kind, retried ? "WAITING" : state, time(email, "at"), text(email, "id"));
       if (emails.size() > 1 && email.hasNonNull("id")) {
         labels.put(text(email, "id"), "#" + number + " ");
       }
     }
-    if (!emails.isEmpty()) {
-      table.print();
+    if (emails.isEmpty()) {
+      Terminal.info("No email is recorded.");
+    } else {
       emails.forEach(email -> printSummary(email, labels));
+      Terminal.info("");
+      table.print();
       emails.valueStream().filter(Order::isOriginal).forEach(email -> printContent(email, labels));
       Terminal.info("");
     }
     return labels;
   }
 
-  /** The state says enough about an email that was sent or delivered. */
+  /** Among several emails, the state says enough about one that was sent or delivered. */
   private static void printSummary(JsonNode email, Map<String, String> labels) {
     if (email.hasNonNull("summary")
-        && !List.of("SENT", "DELIVERED").contains(text(email, "situation"))) {
-      Terminal.info("%s%s", labels.getOrDefault(text(email, "id"), ""), text(email, "summary"));
+        && (labels.isEmpty() || !List.of("SENT", "DELIVERED").contains(text(email, "situation")))) {
+      String until =
+          email.hasNonNull("until") ? " Waiting until " + time(email, "until") + "." : "";
+      Terminal.info(
+          "%s%s", labels.getOrDefault(text(email, "id"), ""), text(email, "summary") + until);
       DeadLetterList.printLogClues(email);
     }
   }

@@ -32,14 +32,31 @@ class OrderCommandTest {
       assertThat(deployment.kabar("order", "INV/42+1").output())
           .containsSubsequence(
               "Order INV/42+1 (o-1)",
+              "#2 It may have arrived.",
               "receipt  SENT",
               "refund   WAITING",
-              "#2 It may have arrived.",
               "#1 Accepted (m-7)",
               "#2 Waiting for the next attempt");
       assertThat(deployment.requests())
           .containsExactly(
               "GET /orders?orderNumber=INV%2F42%2B1&key=INV%2F42%2B1", "GET /orders/o-1");
+    }
+  }
+
+  @Test
+  void leadsWithThePagesSentenceAndDoesNotRewordIt() throws IOException {
+    String history =
+        """
+        {"verdict": "It is waiting for dead letter 3.", "waits": [{"why": "dead letter 3", "email": "e-1"}],
+         "emails": [{"id": "e-1", "state": "DEAD_LETTER", "nextActor": "KABAR", "at": "2026-12-20T05:00:00Z", "summary": "It waits."}],
+         "steps": [{"at": "2026-12-20T05:00:00Z", "step": "RECEIVED", "email": "e-1"},
+                   {"at": "2026-12-20T06:00:00Z", "step": "REPORT_REJECTED", "plain": "Kabar rejected the refund"}]}
+        """;
+    try (var deployment = new FakeDeployment(history)) {
+      assertThat(deployment.kabar("order", REFUND).output())
+          .containsSubsequence("Kabar rejected the refund.", "It waits.", "WAITING")
+          .containsOnlyOnce("It waits.")
+          .doesNotContain("dead letter 3");
     }
   }
 
