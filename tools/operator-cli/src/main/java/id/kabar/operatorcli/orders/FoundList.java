@@ -44,13 +44,19 @@ final class FoundList {
     List<String> lines = table.lines();
     Terminal.title(lines.getFirst());
     for (int i = 0; i < emails.size(); i++) {
-      JsonNode email = emails.get(i);
-      String details =
-          "    {id}  {kind} '{key}'"
-              + (email.hasNonNull("orderNumber") ? ", order {orderNumber}" : "")
-              + (email.hasNonNull("reference") ? ", reference {reference}" : "");
-      Terminal.info("%s%n%s", lines.get(i + 1), Table.sentence(email, details));
+      Terminal.info("%s%n    %s", lines.get(i + 1), identify(emails.get(i)));
     }
     Terminal.info("\nFor the history of one, repeat the command with its id.");
+  }
+
+  /** Omits a key with a hash or a UUID, as the packages generate it. */
+  static String identify(JsonNode email) {
+    return Table.sentence(
+        email,
+        (text(email, "key").matches(".*((?!\\d{16})[0-9a-f]{16}|(-[0-9a-f]{4}){4}[0-9a-f]{8}).*")
+                ? "{id}  {kind}"
+                : "{id}  {kind} '{key}'")
+            + (email.hasNonNull("orderNumber") ? ", order {orderNumber}" : "")
+            + (email.hasNonNull("reference") ? ", reference {reference}" : ""));
   }
 }

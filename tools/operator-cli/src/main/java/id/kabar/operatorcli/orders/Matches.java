@@ -31,13 +31,14 @@ final class Matches {
   }
 
   private static String line(JsonNode match) {
-    JsonNode latest = match.path("latest");
-    String name = match.hasNonNull("key") ? Order.emailName(match) : "order {orderNumber}";
-    return Table.sentence(match, "{id}  " + name)
+    JsonNode latest = match.path(match.hasNonNull("key") ? "latest" : "mostUrgent");
+    return (match.hasNonNull("key")
+            ? FoundList.identify(match)
+            : Table.sentence(match, "{id}  order {orderNumber}"))
         + "\n    "
         + Order.time(match, "at")
         + "  "
-        + text(latest.hasNonNull("recipient") ? latest : match, "recipient")
+        + match.at("/latest/recipient").stringValueOpt().orElse(text(match, "recipient"))
         + Emails.origin(latest)
         + (latest.isObject() ? "  " + text(latest, "label") : "")
         + (latest.hasNonNull("subject")

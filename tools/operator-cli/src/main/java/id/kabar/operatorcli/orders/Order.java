@@ -323,7 +323,7 @@ public final class Order implements Runnable {
   }
 
   /** A template for {@link Table#sentence}. */
-  static String emailName(JsonNode email) {
+  private static String emailName(JsonNode email) {
     return (text(email, "kind").equals("message") ? "message" : "{kind} email")
         + (email.hasNonNull("key") ? " '{key}'" : "");
   }

@@ -93,6 +93,22 @@ class EmailsTest {
   }
 
   @Test
+  void searchShowsReferencesAndStatesButNoGeneratedKeys() throws IOException {
+    String found =
+        """
+        {"matches":[{"id":"m-1","kind":"message","key":"paid:9f86d081884c7d65","reference":"1042","at":"2026-12-01T00:00:00Z"},
+                    {"id":"m-2","kind":"low-stock","key":"SKU-202701020001000017","at":"2026-12-01T00:00:00Z"},
+                    {"id":"o-1","orderNumber":"7","mostUrgent":{"label":"Bounced"},"at":"2026-12-01T00:00:00Z"}]}
+        """;
+    try (var deployment = new FakeDeployment(found)) {
+      assertThat(deployment.kabar("emails", "rina").output())
+          .containsSubsequence(
+              "m-1  message, reference 1042", "'SKU-202701020001000017'", "order 7", "Bounced")
+          .doesNotContain("9f86");
+    }
+  }
+
+  @Test
   void searchRejectsAFilter() throws IOException {
     try (var deployment = new FakeDeployment(PAGE)) {
       assertThat(deployment.kabar("emails", "rina", "--attention").errors())
