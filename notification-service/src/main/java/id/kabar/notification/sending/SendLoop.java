@@ -68,8 +68,8 @@ public class SendLoop implements SmartLifecycle {
       while (isRunning() || !dispatcher.isIdle()) {
         runOnce();
       }
-      sending.retryAccount(); // in a rolling restart, this instance may have tried the old password
-      // last
+      // In a rolling restart, this instance may have tried the old password last.
+      sending.retryAccount();
     } catch (InterruptedException e) {
       log.warn("Stopped before all results were recorded; the remaining claims will expire");
     }

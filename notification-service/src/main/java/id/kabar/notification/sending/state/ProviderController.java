@@ -123,7 +123,8 @@ class ProviderController {
   @Operation(operationId = "resumeSending", summary = "Resume automatic sending")
   @PostMapping("/resume")
   ProviderStatus resume(@RequestBody CommandRequest request, Principal operator) {
-    apply(ManualControl.AUTOMATIC, request, operator);
+    table.command(ManualControl.AUTOMATIC, operator.getName(), Problems.reason(request.reason()));
+    sending.refresh();
     sending.retryAccount();
     return status();
   }
