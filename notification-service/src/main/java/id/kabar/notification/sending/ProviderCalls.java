@@ -170,11 +170,10 @@ class ProviderCalls {
         if (ready.nextSender() != null && FailureClassifier.rejectsSenderHeaders(e.report())) {
           throw new SenderRejected(Failure.ofOwnSender(report));
         }
+        boolean brandRejected = ready.brandSender() && FailureClassifier.rejectsSender(e.report());
         Duration sharedFor =
-            call.evidenceOf(e.report(), ready.brandSender())
-                .flatMap(failedCalls::record)
-                .orElse(null);
-        Call failed = call.failedWith(e.report(), ready.brandSender(), sharedFor);
+            call.evidenceOf(e.report(), brandRejected).flatMap(failedCalls::record).orElse(null);
+        Call failed = call.failedWith(e.report(), brandRejected, sharedFor);
         Failure failure = route.state().onFailure(failed, report);
         lastFailure = failure;
         throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));

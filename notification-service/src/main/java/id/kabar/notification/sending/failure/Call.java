@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param startedAt by {@link System#nanoTime()}
  * @param unmasked its failure before a confidential email's words were masked, which may hide what
  *     the reply is about. It must be neither stored nor logged.
- * @param brandSender whether its sender or reply address differs from the default brand's
+ * @param brandRejected whether a sender or reply address that only its brand has was rejected
  * @param sharedFor how long its email has been marked; null unless it failed with a shared refusal
  */
 public record Call(
@@ -32,7 +32,7 @@ public record Call(
     boolean shopCopy,
     long startedAt,
     @Nullable FailureReport unmasked,
-    boolean brandSender,
+    boolean brandRejected,
     @Nullable Duration sharedFor) {
 
   public static Call start(UUID eventId, String address, boolean probe, boolean shopCopy) {
@@ -43,22 +43,19 @@ public record Call(
   }
 
   /** This call after its failure. */
-  public Call failedWith(FailureReport report, boolean ofBrand, @Nullable Duration shared) {
+  public Call failedWith(FailureReport report, boolean brandRejected, @Nullable Duration shared) {
     return new Call(
-        eventId, recipient, domain, probe, shopCopy, startedAt, report, ofBrand, shared);
+        eventId, recipient, domain, probe, shopCopy, startedAt, report, brandRejected, shared);
   }
 
   /** What all instances need to know of a failure; empty if the provider had no part in it. */
-  public Optional<FailedCall> evidenceOf(FailureReport report, boolean ofBrand) {
+  public Optional<FailedCall> evidenceOf(FailureReport report, boolean brandRejected) {
     FailureKind kind = FailureClassifier.classify(report);
     if (kind == FailureKind.BUSY || report.stage() == Stage.PREPARE) {
       return Optional.empty();
     }
     Reply reply = FailureClassifier.read(report);
-    Sharing sharing =
-        ofBrand && FailureClassifier.rejectsSender(report)
-            ? Sharing.NEVER
-            : FailureClassifier.sharingOf(report);
+    Sharing sharing = brandRejected ? Sharing.NEVER : FailureClassifier.sharingOf(report);
     boolean blamesRecipient =
         reply.blames(Meaning.Blame.RECIPIENT) && !FailureClassifier.concernsConnection(report);
     // The same deferral of several domains is the relay's own DNS.
@@ -76,11 +73,6 @@ public record Call(
             compared ? FailureDetector.signature(report.masked()).hashCode() : null,
             shopCopy ? null : (short) (byDomain ? domain : recipient),
             sharing));
-  }
-
-  /** Whether the provider rejected a sender or reply address that only the email's brand has. */
-  boolean brandRejected() {
-    return brandSender && unmasked != null && FailureClassifier.rejectsSender(unmasked);
   }
 
   /** Whether the email was already marked before this call. */

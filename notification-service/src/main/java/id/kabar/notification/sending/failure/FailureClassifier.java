@@ -47,7 +47,7 @@ public final class FailureClassifier {
   }
 
   /** Whether the provider rejects the sender or the reply address, so that another may work. */
-  static boolean rejectsSender(FailureReport report) {
+  public static boolean rejectsSender(FailureReport report) {
     Integer status = report.status();
     Reply reply = read(report);
     return status != null

@@ -80,9 +80,10 @@ class CallTest {
   @CsvSource({"Sender address rejected, NEVER", "Enough for now, ALWAYS"})
   void brandsRejectedSenderIsNoLimit(String text, Sharing sharing) {
     Call call = Call.start(UUID.randomUUID(), "a@b", false, false);
+    var report = FailureReport.smtp(Stage.RECIPIENT, 550, text);
 
     assertThat(
-            call.evidenceOf(FailureReport.smtp(Stage.RECIPIENT, 550, text), true)
+            call.evidenceOf(report, FailureClassifier.rejectsSender(report))
                 .map(FailedCall::sharing))
         .hasValue(sharing);
   }

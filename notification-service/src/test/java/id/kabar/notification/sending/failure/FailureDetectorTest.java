@@ -100,7 +100,9 @@ class FailureDetectorTest {
             : FailureReport.smtp(stage, status, text);
 
     for (int email = 0; email < 5; email++) {
-      Call call = call(email, "customer" + email).failedWith(report, true, null);
+      Call call =
+          call(email, "customer" + email)
+              .failedWith(report, FailureClassifier.rejectsSender(report), null);
       assertThat(detector.onFailure(call, report, null).affectsAll()).isEqualTo(suspends);
     }
   }

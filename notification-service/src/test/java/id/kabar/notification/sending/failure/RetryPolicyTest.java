@@ -134,7 +134,11 @@ class RetryPolicyTest {
   private static Failure judged(String email, FailureReport report) {
     Call call = Call.start(UUID.randomUUID(), "a@example.com", false, email.equals("copy"));
     return new FailureDetector(CircuitBreaker.ofDefaults("email"))
-        .onFailure(call.failedWith(report, email.equals("brand"), null), report, null);
+        .onFailure(
+            call.failedWith(
+                report, email.equals("brand") && FailureClassifier.rejectsSender(report), null),
+            report,
+            null);
   }
 
   @Test
