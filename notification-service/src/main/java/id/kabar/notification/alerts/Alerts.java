@@ -51,7 +51,9 @@ class Alerts {
 
   @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
   void observeEmails() {
-    run("check the alerts about sending", () -> sending.observe().forEach(this::record));
+    run(
+        "check the alerts about sending",
+        () -> sending.observe().conditions().forEach(this::record));
     run("check the alerts about emails", () -> failures.ofEmails().forEach(this::record));
     run("check the last backup", () -> record(backup.observe()));
   }

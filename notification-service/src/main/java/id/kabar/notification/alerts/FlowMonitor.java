@@ -72,8 +72,9 @@ class FlowMonitor {
   Flow observe() {
     try {
       List<Observation> observed = new ArrayList<>(arrival.observe());
-      observed.addAll(sending.observe());
-      return Flow.of(observed, arrival.areComplete(), sending.latestEmailsFailed(), clock.instant())
+      SendingConditions.Observed sent = sending.observe();
+      observed.addAll(sent.conditions());
+      return Flow.of(observed, arrival.areComplete(), sent.latestEmailsFailed(), clock.instant())
           .after(latest.flow());
     } catch (DataAccessException e) {
       return Flow.unknown(clock.instant(), DatabaseErrors.describe(e)).after(latest.flow());

@@ -13,6 +13,7 @@ import id.kabar.notification.store.Overdue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Observes what delays the emails that this service has received. It never calls the provider. */
@@ -27,12 +28,11 @@ record SendingConditions(
   /** Longer than greylisting lasts. */
   private static final Duration REFUSED_LATE_AFTER = Duration.ofMinutes(10);
 
-  /** Whether several recipients' calls in a row have failed, whatever the replies said. */
-  boolean latestEmailsFailed() {
-    return failedCalls.inARow(REFUSED_LATE_AFTER).isPresent();
-  }
+  /** The flag is that of {@link Flow}. */
+  record Observed(List<Observation> conditions, boolean latestEmailsFailed) {}
 
-  List<Observation> observe() {
+  Observed observe() {
+    Optional<Overdue> inARow = failedCalls.inARow(REFUSED_LATE_AFTER);
     PendingEmails pending = inbox.pending();
     long minutes = Duration.ofMillis(pending.oldestMillis()).toMinutes();
     String age = minutes == 0 ? "." : "; the oldest has waited " + minutes + " min.";
@@ -42,15 +42,14 @@ record SendingConditions(
     boolean unverified = ledger.state() == LedgerState.UNVERIFIED;
     found.add(new Observation(Alert.LEDGER_NOT_VERIFIED, unverified, waiting).delaying(null));
     if (found.stream().allMatch(each -> each.delay() == null)) { // one incident for one cause
-      found.add(lateEmails(status.reason() != null));
+      found.add(lateEmails(status.reason() != null, inARow));
     }
-    return found;
+    return new Observed(found, inARow.isPresent());
   }
 
-  private Observation lateEmails(boolean suspended) {
+  private Observation lateEmails(boolean suspended, Optional<Overdue> inARow) {
     Overdue late = inbox.overdueFor(Flow.LATE_AFTER, suspended);
-    return failedCalls
-        .inARow(REFUSED_LATE_AFTER)
+    return inARow
         .filter(refused -> late.count() == 0 && refused.count() >= FailedCalls.SEVERAL)
         .map(refused -> delay("Emails that the provider keeps refusing or deferring", refused))
         .orElse(delay("Late emails", late));

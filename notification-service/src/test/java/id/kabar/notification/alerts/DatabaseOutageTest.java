@@ -2,6 +2,7 @@ package id.kabar.notification.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.reset;
@@ -28,7 +29,7 @@ class DatabaseOutageTest {
   private Instant now = Instant.parse("2027-01-01T10:00:00Z");
   private final Alerts alerts =
       new Alerts(
-          mock(),
+          mock(SendingConditions.class, RETURNS_MOCKS),
           mock(),
           failures,
           mock(),

@@ -149,7 +149,7 @@ class FlowMonitorTest {
   void onlyOperatorsGetTheProvidersText() {
     suspend(SuspensionReason.REFUSED, false);
 
-    assertThat(ofSending.observe().getFirst().detail())
+    assertThat(ofSending.observe().conditions().getFirst().detail())
         .isEqualTo(
             "The provider rejects the account. Waiting emails: 7; the oldest has waited 3 min.");
     assertThat(monitor.current().causes().getFirst().detail())
@@ -165,7 +165,7 @@ class FlowMonitorTest {
   void chatBeginsWithWhatCustomersNotice(String faults, String effect, boolean suspended) {
     Stream.of(faults.split(" ", -1)).forEach(this::given);
 
-    assertThat(ofSending.observe())
+    assertThat(ofSending.observe().conditions())
         .filteredOn(Observation::holds)
         .map(each -> messages.about(each, START))
         .singleElement()
@@ -176,11 +176,13 @@ class FlowMonitorTest {
 
   @Test
   void onlyThePrimaryProviderEndsTheIncidentOfTheFallback() {
-    assertThat(ofSending.observe()).extracting(Observation::alert).contains(Alert.FALLBACK_ACTIVE);
+    assertThat(ofSending.observe().conditions())
+        .extracting(Observation::alert)
+        .contains(Alert.FALLBACK_ACTIVE);
 
     given("outage");
 
-    assertThat(ofSending.observe())
+    assertThat(ofSending.observe().conditions())
         .extracting(Observation::alert)
         .doesNotContain(Alert.FALLBACK_ACTIVE);
   }
@@ -214,6 +216,7 @@ class FlowMonitorTest {
     }
 
     verify(orders, times(2)).shopOutbox();
+    verify(failedCalls, times(2)).inARow(any());
   }
 
   @Test
