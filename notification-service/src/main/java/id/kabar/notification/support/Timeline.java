@@ -202,12 +202,11 @@ final class Timeline {
   }
 
   private void attempt(OrderRecords.Attempt attempt) {
+    Situation situation = attempt.situation();
     String text =
         "attempt "
             + attempt.number()
-            + (attempt.situation() == Situation.OUTCOME_UNKNOWN
-                ? ", outcome unknown: "
-                : " failed: ")
+            + (situation == Situation.OUTCOME_UNKNOWN ? ", outcome unknown: " : " failed: ")
             + attempt.detail();
     add(
         attempt.at(),
@@ -217,7 +216,7 @@ final class Timeline {
         attempt.provider() == null ? null : "provider " + attempt.provider(),
         attempt.reason() == FailureReason.RECORD_LOST
             ? "Withheld, because a restore or restart may have lost the record of sending it"
-            : plain(attempt.situation()));
+            : plain(situation == Situation.UNDELIVERED ? Situation.FAILED : situation));
   }
 
   private static String plain(Situation failure) {

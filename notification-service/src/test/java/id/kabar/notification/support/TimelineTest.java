@@ -11,6 +11,7 @@ import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,17 @@ class TimelineTest {
     when(records.deadLetters()).thenReturn(List.of(deadLetter));
 
     assertThat(plainSteps()).containsExactly(step);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REJECTED", "CREDENTIALS_REFUSED"})
+  void wordsARefusalAlikeWhetherOrNotItSuspendedSending(Cause cause) {
+    var attempt =
+        new OrderRecords.Attempt(
+            UUID.randomUUID(), 1, FAILED_AT, cause, null, "SMTP 550 No", "smtp", false);
+    when(records.attempts()).thenReturn(List.of(attempt));
+
+    assertThat(plainSteps()).containsExactly("An attempt to send it failed");
   }
 
   private Stream<String> plainSteps() {
