@@ -2,7 +2,6 @@ package id.kabar.notification.alerts;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * Messages about incidents in a chat channel.
@@ -13,8 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     links in alerts.
  */
 @ConfigurationProperties("notification.alerts")
-record AlertSettings(
-    @Nullable String webhookUrl, @DefaultValue("http://localhost:9082") String operatorUrl) {
+record AlertSettings(@Nullable String webhookUrl, String operatorUrl) {
 
   /** Omits the secret, because this text may be logged. */
   @Override

@@ -75,6 +75,10 @@ class AlertsIT extends SeveralInstances {
         .asString()
         .startsWith("[Kabar, Toko Ani] Problem: Customers' emails are delayed")
         .contains("An operator or a restore paused it. Waiting emails: 0.")
+        .endsWith(
+            "http://localhost:"
+                + instances.getFirst().getEnvironment().getProperty("server.port")
+                + "/")
         .doesNotContain("ani@example.com");
 
     operator.post("/provider/resume", Map.of("reason", "test"));
