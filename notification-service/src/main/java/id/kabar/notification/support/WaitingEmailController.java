@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Lets operators list the emails in the inbox and discard any of them. */
 @RestController
 @RequestMapping("/waiting-emails")
-class WaitingEmailController {
+record WaitingEmailController(WaitingEmails emails, Inbox inbox, EmailKinds kinds) {
 
   private static final int MAX_LIMIT = 10_000;
 
@@ -75,16 +75,6 @@ class WaitingEmailController {
       int inFlight,
       long remaining,
       long withoutAddress) {}
-
-  private final WaitingEmails emails;
-  private final Inbox inbox;
-  private final EmailKinds kinds;
-
-  WaitingEmailController(WaitingEmails emails, Inbox inbox, EmailKinds kinds) {
-    this.emails = emails;
-    this.inbox = inbox;
-    this.kinds = kinds;
-  }
 
   @Operation(operationId = "listWaitingEmails", summary = "List waiting emails")
   @GetMapping

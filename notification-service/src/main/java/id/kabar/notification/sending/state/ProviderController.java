@@ -23,7 +23,14 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows the sending state, and lets operators override it and check the providers' logins. */
 @RestController
 @RequestMapping("/provider")
-class ProviderController {
+record ProviderController(
+    ProviderTable table,
+    SendingState sending,
+    Routes routes,
+    EmailProviders providers,
+    Inbox inbox,
+    LedgerCheckpoints ledger,
+    OrderServiceClient orderService) {
 
   /**
    * The sending state of all instances.
@@ -54,31 +61,6 @@ class ProviderController {
   record CommandRequest(@Nullable String reason) {}
 
   record LoginChecks(List<LoginCheck> providers) {}
-
-  private final ProviderTable table;
-  private final SendingState sending;
-  private final Routes routes;
-  private final EmailProviders providers;
-  private final Inbox inbox;
-  private final LedgerCheckpoints ledger;
-  private final OrderServiceClient orderService;
-
-  ProviderController(
-      ProviderTable table,
-      SendingState sending,
-      Routes routes,
-      EmailProviders providers,
-      Inbox inbox,
-      LedgerCheckpoints ledger,
-      OrderServiceClient orderService) {
-    this.table = table;
-    this.sending = sending;
-    this.routes = routes;
-    this.providers = providers;
-    this.inbox = inbox;
-    this.ledger = ledger;
-    this.orderService = orderService;
-  }
 
   @Operation(operationId = "getSendingStatus", summary = "Get the sending status")
   @GetMapping

@@ -13,17 +13,8 @@ import org.springframework.stereotype.Component;
 
 /** Reports provider logins and the sending state to {@code kabar doctor}. */
 @Component
-class ProviderDiagnostic implements Diagnostic {
-
-  private final EmailProviders providers;
-  private final SendingState sending;
-  private final EmailSettings settings;
-
-  ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailSettings settings) {
-    this.providers = providers;
-    this.sending = sending;
-    this.settings = settings;
-  }
+record ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailSettings settings)
+    implements Diagnostic {
 
   @Override
   public String name() {
