@@ -38,7 +38,6 @@ public class EmailStatuses {
 
   EmailStatuses(
       SendingState sending, LedgerCheckpoints ledger, NotificationSettings settings, Clock clock) {
-
     this.sending = sending;
     this.ledger = ledger;
     this.settings = settings;
@@ -91,11 +90,11 @@ public class EmailStatuses {
       case QUEUED -> queued(email, requireNonNullElse(email.dueAt(), received), sendingStatus);
       case DEAD_LETTER ->
           deadLetter != null && deadLetter.isUnresolved()
-              ? failed(deadLetter)
+              ? failed(deadLetter, sendingStatus)
               : Progress.waiting(received, Delay.REPLAY);
       case SENT ->
           deadLetter != null && deadLetter.isUnresolved() && deadLetter.cause().isReported()
-              ? failed(deadLetter)
+              ? failed(deadLetter, sendingStatus)
               : accepted(email, records).orElse(new Progress(EmailState.PRUNED, received));
       case DISCARDED ->
           accepted(email, records)
@@ -156,8 +155,9 @@ public class EmailStatuses {
         : Progress.waiting(at, Delay.QUEUE);
   }
 
-  private static Delay delayOf(SuspensionReason reason) {
+  private static Delay delayOf(@Nullable SuspensionReason reason) {
     return switch (reason) {
+      case null -> Delay.NEXT_ATTEMPT;
       case MANUAL -> Delay.PAUSE;
       case THROTTLED -> Delay.RATE_LIMIT;
       case REFUSED -> Delay.ACCOUNT;
@@ -165,11 +165,14 @@ public class EmailStatuses {
     };
   }
 
-  private static Progress failed(DeadLetter deadLetter) {
+  private Progress failed(DeadLetter deadLetter, SendingStatus status) {
+    // A fallback provider takes a retry as soon as it is due.
+    boolean due =
+        requireNonNullElse(deadLetter.nextRetryAt(), Instant.MAX).isBefore(clock.instant());
     return new Progress(
         deadLetter.cause() == Cause.BOUNCED ? EmailState.BOUNCED : EmailState.DEAD_LETTER,
         deadLetter.lastFailedAt(),
-        deadLetter.nextActor() == NextActor.KABAR ? Delay.NEXT_ATTEMPT : null,
+        deadLetter.nextActor() == NextActor.KABAR ? delayOf(due ? status.reason() : null) : null,
         null,
         deadLetter.nextRetryAt());
   }

@@ -121,7 +121,7 @@ record EmailStatus(
         email.nextActor() == NextActor.PERSON,
         email.mayHaveArrived(),
         advice.summary(),
-        now.until(),
+        now.until() == null || now.until().isBefore(email.readAt()) ? null : now.until(),
         advice.actions(),
         email.replacement().map(StoredEmail::eventId).orElse(null),
         unknown.map(summaries::messageId).orElse(null),

@@ -10,9 +10,11 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
+import id.kabar.notification.sending.state.SuspensionReason;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
@@ -46,7 +48,7 @@ class EmailStatusIT {
 
   private static final DeadLetterQueries deadLetters = store.create(DeadLetterQueries.class);
   private static final HistoryQueries queries = new HistoryQueries(store.jdbc, deadLetters);
-  private static final EmailStatuses statuses = statuses();
+  private static final EmailStatuses statuses = statuses(null);
   private static final GivenList list = new GivenList(store, new Situations(queries, statuses));
 
   /** Also the id of its order. */
@@ -124,6 +126,18 @@ class EmailStatusIT {
         .as("pending")
         .isEqualTo(resendWaits || (received && row.nextActor() == NextActor.KABAR) ? 1 : 0);
     assertThat(outcome()).as("outcome").isEqualTo(row.outcome());
+  }
+
+  @Test
+  void deadLetterOfAnOutageWaitsForTheProvider() {
+    NewEmail receipt = GivenStore.receipt();
+    store.enqueue(receipt);
+    store.deadLetter(store.claimOnly(receipt), Cause.PROVIDER_UNAVAILABLE);
+    OrderRecords records = queries.ofEmails(List.of(GivenStore.id(receipt)));
+
+    assertThat(statuses(SuspensionReason.OUTAGE).facts(OrderActivity.NONE, records, Map.of()))
+        .extracting(each -> each.progress().delay())
+        .containsExactly(Delay.OUTAGE);
   }
 
   @ParameterizedTest
@@ -289,10 +303,11 @@ class EmailStatusIT {
     return store.jdbc.sql(sql).param("id", email).query(String.class).single();
   }
 
-  private static EmailStatuses statuses() {
+  private static EmailStatuses statuses(SuspensionReason reason) {
     SendingState sending = mock();
-    SendingStatus active = mock();
-    when(sending.refresh()).thenReturn(active);
+    SendingStatus status = mock();
+    when(status.reason()).thenReturn(reason);
+    when(sending.refresh()).thenReturn(status);
     return new EmailStatuses(sending, mock(), GivenSettings.notification(), Clock.systemUTC());
   }
 }
