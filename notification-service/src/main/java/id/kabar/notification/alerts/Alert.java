@@ -51,7 +51,7 @@ enum Alert {
       2,
       "The primary provider takes no emails",
       "Run `kabar notifications status` for the cause and the fix.",
-      "Emails go through the primary provider again"),
+      "Emails can go through the primary provider again"),
   LEDGER_NOT_VERIFIED(
       2,
       "Sending is suspended until the ledger is verified",

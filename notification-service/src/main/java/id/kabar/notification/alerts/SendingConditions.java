@@ -59,9 +59,9 @@ record SendingConditions(
     return Observation.counted(Alert.EMAILS_LATE, label, emails.count()).delaying(emails.since());
   }
 
-  /** With a fallback provider or a mere rate limit, only late emails are a delay. */
+  /** With a working fallback provider or a mere rate limit, only late emails are a delay. */
   private List<Observation> suspension(SendingStatus status, String waiting) {
-    boolean fallback = routes.activeFallback().isPresent();
+    boolean fallback = routes.activeFallback().isPresent() && routes.fallbackFailure() == null;
     String detail = cause(status) + waiting;
     var observed =
         new Observation(Alert.SENDING_SUSPENDED, status.reason() != null && !fallback, detail);

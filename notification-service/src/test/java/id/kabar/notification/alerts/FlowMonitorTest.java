@@ -159,6 +159,7 @@ class FlowMonitorTest {
   @ParameterizedTest
   @CsvSource({
     "outage, are delayed, true",
+    "outage fallback fallback-failed, are delayed, true",
     "rate-limit, may be delayed, true",
     "outage fallback, go through the fallback provider, false"
   })
@@ -242,6 +243,7 @@ class FlowMonitorTest {
       case "rate-limit" -> suspend(SuspensionReason.THROTTLED, false);
       case "quota" -> suspend(SuspensionReason.THROTTLED, true);
       case "fallback" -> when(routes.activeFallback()).thenReturn(Optional.of(mock(Route.class)));
+      case "fallback-failed" -> when(routes.fallbackFailure()).thenReturn("refused");
       case "overdue" -> when(inbox.overdueFor(any(), anyBoolean())).thenReturn(LATE);
       case "two-refused" ->
           when(failedCalls.inARow(any())).thenReturn(Optional.of(new Overdue(2, EARLIER)));

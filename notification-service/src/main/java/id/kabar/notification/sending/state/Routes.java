@@ -87,7 +87,7 @@ public class Routes {
     return activeFallback().isPresent();
   }
 
-  @Nullable String fallbackFailure() {
+  public @Nullable String fallbackFailure() {
     return fallback != null && fallback.state() instanceof FallbackState state
         ? state.lastFailure()
         : null;
