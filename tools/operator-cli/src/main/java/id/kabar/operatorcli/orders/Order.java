@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -341,9 +340,9 @@ public final class Order implements Runnable {
 
   private static void print(JsonNode order) {
     Terminal.title(Table.sentence(order, titleOf(order)));
-    steps(order, "REPORT_REJECTED")
-        .limit(1)
-        .forEach(it -> Terminal.caution("%s.", text(it, "plain")));
+    if (order.path("steps").findValuesAsString("step").contains("REPORT_REJECTED")) {
+      Terminal.caution("Kabar rejected a report from the shop, so it caused no email.");
+    }
     Map<String, String> labels = printEmails(order.path("emails"));
     for (JsonNode step : order.path("steps")) {
       Terminal.info(
@@ -354,20 +353,12 @@ public final class Order implements Runnable {
           step.hasNonNull("detail") ? " (" + text(step, "detail") + ")" : "");
     }
     for (JsonNode wait : order.path("waits")) {
-      if (steps(order, "RECEIVED|SENT_AGAIN")
-          .anyMatch(it -> it.path("email").equals(wait.get("email")))) {
-        continue; // once an email is queued, its sentence names the cause
-      }
       Terminal.caution(
           "%sWaiting for %s", labels.getOrDefault(text(wait, "email"), ""), text(wait, "why"));
     }
     if (order.hasNonNull("note")) {
       Terminal.caution("%s", text(order, "note"));
     }
-  }
-
-  private static Stream<JsonNode> steps(JsonNode order, String codes) {
-    return order.path("steps").valueStream().filter(step -> text(step, "step").matches(codes));
   }
 
   /** Returns, by email id, the label that links a step to its row if there are several. */
@@ -385,9 +376,8 @@ public final class Order implements Runnable {
               + (isOriginal(email) && email.hasNonNull("otherRecipient")
                   ? ", to " + text(email, "otherRecipient")
                   : "");
-      String state = text(email, "state");
-      boolean retried = state.equals("DEAD_LETTER") && text(email, "nextActor").equals("KABAR");
-      table.row(number, kind, retried ? "WAITING" : state, time(email, "at"), text(email, "id"));
+      String state = text(email, text(email, "nextActor").equals("KABAR") ? "situation" : "state");
+      table.row(number, kind, state, time(email, "at"), text(email, "id"));
       if (emails.size() > 1 && email.hasNonNull("id")) {
         labels.put(text(email, "id"), "#" + number + " ");
       }
@@ -395,7 +385,7 @@ public final class Order implements Runnable {
     if (emails.isEmpty()) {
       Terminal.info("No email is recorded.");
     } else {
-      emails.forEach(email -> printSummary(email, labels));
+      emails.forEach(it -> printSummary(it, it.equals(emails.get(emails.size() - 1)), labels));
       Terminal.info("");
       table.print();
       emails.valueStream().filter(Order::isOriginal).forEach(email -> printContent(email, labels));
@@ -404,10 +394,10 @@ public final class Order implements Runnable {
     return labels;
   }
 
-  /** Among several emails, the state says enough about one that was sent or delivered. */
-  private static void printSummary(JsonNode email, Map<String, String> labels) {
+  /** The state says enough about an earlier email that was sent or delivered. */
+  private static void printSummary(JsonNode email, boolean last, Map<String, String> labels) {
     if (email.hasNonNull("summary")
-        && (labels.isEmpty() || !List.of("SENT", "DELIVERED").contains(text(email, "situation")))) {
+        && (last || !List.of("SENT", "DELIVERED").contains(text(email, "situation")))) {
       String until =
           email.hasNonNull("until") ? " Waiting until " + time(email, "until") + "." : "";
       Terminal.info(

@@ -44,19 +44,19 @@ class OrderCommandTest {
   }
 
   @Test
-  void leadsWithThePagesSentenceAndDoesNotRewordIt() throws IOException {
+  void leadsWithThePagesSentenceAndOmitsTheVerdict() throws IOException {
     String history =
         """
         {"verdict": "It is waiting for dead letter 3.", "waits": [{"why": "dead letter 3", "email": "e-1"}],
-         "emails": [{"id": "e-1", "state": "DEAD_LETTER", "nextActor": "KABAR", "at": "2026-12-20T05:00:00Z", "summary": "It waits."}],
+         "emails": [{"id": "e-1", "state": "DEAD_LETTER", "situation": "WAITING", "nextActor": "KABAR", "at": "2026-12-20T05:00:00Z", "summary": "It waits."}],
          "steps": [{"at": "2026-12-20T05:00:00Z", "step": "RECEIVED", "email": "e-1"},
-                   {"at": "2026-12-20T06:00:00Z", "step": "REPORT_REJECTED", "plain": "Kabar rejected the refund"}]}
+                   {"at": "2026-12-20T06:00:00Z", "step": "REPORT_REJECTED"}]}
         """;
     try (var deployment = new FakeDeployment(history)) {
       assertThat(deployment.kabar("order", REFUND).output())
-          .containsSubsequence("Kabar rejected the refund.", "It waits.", "WAITING")
+          .containsSubsequence("Kabar rejected a report", "It waits.", "WAITING")
           .containsOnlyOnce("It waits.")
-          .doesNotContain("dead letter 3");
+          .containsOnlyOnce("dead letter 3");
     }
   }
 
