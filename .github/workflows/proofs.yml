@@ -60,7 +60,9 @@ jobs:
           awk '/^## / { exit } /^```/ { inside = $0 == "```sh"; next } inside' README.md >"$RUNNER_TEMP/readme.sh"
           sh -ex "$RUNNER_TEMP/readme.sh"
       - name: Check its email
-        run: ./kabar check --on local --payments 1
+        run: |
+          ./kabar check --on local --all-mailed --payments 2 # with the test order of `up`
+          curl --fail --silent --show-error 'localhost:8089/__admin/inbox?address=sari@example.com' | grep -o INV/2026/0042
       - run: ./kabar down
       - if: failure()
         uses: actions/upload-artifact@v6
