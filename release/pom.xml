@@ -157,7 +157,7 @@
 								</exec>
 								<!-- The archive has no sources, so links to them become plain text; its command is bin/kabar, except for prove and bench, which need a checkout -->
 								<fileset id="manual" dir="${project.build.directory}/files" includes="**/*.md"/>
-								<replaceregexp match="\[([^\]]+)\]\((\.\./)*([a-z-]+/src|src|tools|tests|release|[a-z]+-service|outbox-relay|libraries|CONTRIBUTING.md)([/#][^)]*)?\)"
+								<replaceregexp match="\[([^\]]+)\]\((\.\./)*([a-z-]+/src|src|tools|tests|release|[a-z]+-service|outbox-relay|libraries|CONTRIBUTING.md|README.md#status)([/#][^)]*)?\)"
 									replace="\1" flags="g" encoding="UTF-8">
 									<fileset refid="manual"/>
 								</replaceregexp>
