@@ -52,9 +52,9 @@ record HostNetworks(String routes, String networks, String pools) {
     List<Subnet> pooled = subnetsIn(pools.isBlank() ? DEFAULT_POOLS : pools);
     if (!requested.isEmpty()) {
       require(!uses(requested), "--subnet overlaps a route or Docker network. Choose another.");
-      if (Subnet.of(requested).overlaps(pooled)) {
+      if (subnetsIn(requested).stream().anyMatch(it -> it.overlaps(pooled))) {
         Terminal.error(
-            "warning: --subnet is in Docker's address pools. Kabar cannot start if Docker gives that range to another network.");
+            "warning: Kabar's subnet is in Docker's address pools. Kabar cannot start if Docker gives that range to another network.");
       }
       return requested;
     }

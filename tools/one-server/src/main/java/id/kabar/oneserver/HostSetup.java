@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 record HostSetup(ServerFolder folder, HostNetworks host) {
 
   static final String FILE = "secrets/setup.txt";
+  static final String SQL = "secrets/shop.sql";
 
   /** In the templates, a line that begins with a condition in brackets applies only then. */
   void write(Map<Question, String> answers, String shopPassword, String supportPassword) {
@@ -32,7 +33,7 @@ record HostSetup(ServerFolder folder, HostNetworks host) {
       values.putAll(Map.of("database", shop.quote(shop.name()), "schema", shop.schema()));
       values.put("argument", quoted(shop.name()));
       conditions += shop.postgres() ? "table|postgres" : "table|mysql";
-      folder.write("secrets/shop.sql", render("shop.sql", conditions, values), PRIVATE);
+      folder.write(SQL, render("shop.sql", conditions, values), PRIVATE);
     }
     folder.write(
         FILE, render("setup.txt", url == null ? conditions + "http" : conditions, values), PRIVATE);
@@ -52,7 +53,7 @@ record HostSetup(ServerFolder folder, HostNetworks host) {
       return;
     }
     String old = folder.variables().getOrDefault(SUBNET, "");
-    String subnet = host.uses(old) ? host.choose("") : old;
+    String subnet = old.isEmpty() ? old : host.choose(host.uses(old) ? "" : old);
     if (old.isEmpty()) { // the owner's rules may allow Docker's ranges, and no other
       Terminal.caution(
           "Docker chooses this folder's subnet. If pg_hba.conf or a firewall names one, see docs/guides/one-server.md#change-the-subnet.");
@@ -66,6 +67,7 @@ record HostSetup(ServerFolder folder, HostNetworks host) {
       String command = Matcher.quoteReplacement(backupCommand());
       String text =
           folder.read(FILE).replace(old, subnet).replaceAll("PATH=.*(?= --keep)", command);
+      text = text.replaceAll("(?<=,|listen on )(\\d+\\.){3}\\d+", host.gateway());
       folder.write(FILE, text, PRIVATE);
       Terminal.info("%s has the cron line for this folder, and these rules:", FILE);
       text.lines().filter(it -> it.startsWith(" ") && it.contains(subnet)).forEach(Terminal::info);

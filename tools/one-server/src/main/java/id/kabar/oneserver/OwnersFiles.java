@@ -86,7 +86,8 @@ final class OwnersFiles {
     try (OutputStream bytes = Files.newOutputStream(partial)) {
       backup.read(BackupFile.FOLDER + file, bytes);
     }
-    boolean readable = file.contains("/") || file.equals("Caddyfile");
+    boolean mounted = file.contains("/") && !List.of(HostSetup.FILE, HostSetup.SQL).contains(file);
+    boolean readable = mounted || file.equals("Caddyfile");
     Files.setPosixFilePermissions(
         partial,
         PosixFilePermissions.fromString(readable ? ServerFolder.READABLE : ServerFolder.PRIVATE));

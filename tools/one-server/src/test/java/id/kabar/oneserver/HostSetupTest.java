@@ -3,7 +3,9 @@ package id.kabar.oneserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,18 @@ class HostSetupTest {
 
     assertThat(restored.variable("KABAR_SUBNET")).isEqualTo(SUBNET);
     assertThat(restored.read(HostSetup.FILE)).contains("--folder " + restored + " --keep 8");
+  }
+
+  @Test
+  void restoredFilesStayPrivateAndNameTheNewMachinesAddress() throws IOException {
+    write("postgres://db/shop");
+    server.networks = new HostNetworks("", "bridge 10.9.0.0/16 10.9.0.1", "");
+
+    ServerFolder restored = restoreInto(root.resolve("new"));
+
+    assertThat(Files.getPosixFilePermissions(restored.path().resolve("secrets/shop.sql")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(restored.read(HostSetup.FILE)).contains(",10.9.0.1'").doesNotContain("172.17.0.1");
   }
 
   @Test

@@ -101,7 +101,8 @@ final class Interview {
       return Optional.ofNullable((fromEnvironment ? environment : options).get(source))
           .map(question::read);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("Invalid %s. %s".formatted(source, e.getMessage()), e);
+      String fix = e.getMessage() + (fromEnvironment ? " Or unset the variable." : "");
+      throw new IllegalArgumentException("Invalid %s. %s".formatted(source, fix), e);
     }
   }
 
