@@ -5,6 +5,7 @@ import copy
 import logging
 import uuid
 from collections.abc import Iterable
+from time import monotonic
 from traceback import walk_stack
 from typing import Any
 
@@ -24,17 +25,23 @@ from .text import mailbox
 
 NEEDS_ANYMAIL = ("template_id", "merge_data", "merge_global_data", "merge_headers", "send_at")
 ANYMAIL_BATCH = ("merge_data", "merge_headers", "merge_metadata")
+WARNING_INTERVAL_SECONDS = 60
+
+_paused_until: dict[object, float] = {}  # by a warning's format
 
 
-def _outside_log_handlers(record: logging.LogRecord) -> bool:
-    """A warning about a handler's own email goes to stderr, because the handler would mail that warning too."""
-    if in_handler := any(frame.f_code is logging.Handler.handle.__code__ for frame, _ in walk_stack(None)):
+def _cannot_loop(record: logging.LogRecord) -> bool:
+    """A handler may mail each warning, also from a queue. A repeat, or one about a handler's email, goes to stderr."""
+    in_handler = any(frame.f_code is logging.Handler.handle.__code__ for frame, _ in walk_stack(None))
+    if in_handler or monotonic() < _paused_until.get(record.msg, 0):
         logging.StreamHandler().handle(record)
-    return not in_handler
+        return False
+    _paused_until[record.msg] = monotonic() + WARNING_INTERVAL_SECONDS
+    return True
 
 
 logger = logging.getLogger("kabar_mail")
-logger.addFilter(_outside_log_handlers)
+logger.addFilter(_cannot_loop)
 
 
 class EmailBackend(BaseEmailBackend):

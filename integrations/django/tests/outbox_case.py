@@ -66,6 +66,8 @@ class OutboxCase(unittest.TestCase):
         mail.outbox = []
         self.addCleanup(patch.stopall)
         patch("kabar_mail.waiting._next_check", math.inf).start()  # Kabar reads these rows only after all tests
+        self.every_warning = patch("kabar_mail.backend.WARNING_INTERVAL_SECONDS", 0)
+        self.every_warning.start()
         self.production = patch("kabar_mail.conf.in_test_run", return_value=False)
         self.production.start()
 

@@ -31,6 +31,17 @@ class MailedLogTest(OwnTableCase):
         self.assertEqual(len(attempts), 1)
         self.assertIn("Failed to send an email", stderr.getvalue())
 
+    @patch("kabar_mail.backend._paused_until", {})
+    def test_report_from_a_queue_causes_no_further_report(self) -> None:
+        self.every_warning.stop()
+        sql("drop table kabar_outbox")
+
+        with self.assertLogs("kabar_mail") as queue, redirect_stderr(StringIO()):
+            self.email().send(fail_silently=True)
+            AdminEmailHandler().emit(queue.records[0])
+
+        self.assertEqual(len(queue.records), 1)
+
     def test_warning_about_an_email_is_mailed_once(self) -> None:
         with override_settings(KABAR_LABELS=lambda _: {"colour": "red"}):
             self.email().send()

@@ -41,6 +41,18 @@ class MigrationsTest(OwnTableCase):
 
         self.assert_migrated()
 
+    @unittest.skipUnless(POSTGRESQL, "uses PostgreSQL's advisory locks")
+    def test_new_table_is_ready_while_another_deployment_waits(self) -> None:
+        sql("drop table kabar_outbox")
+        sql("select pg_advisory_lock(7)")
+        connections["orders"].ensure_connection()
+        connections["orders"].connection.pgconn.send_query(b"select pg_advisory_lock(7)")  # does not block
+
+        migrate("zero", "0003")
+
+        self.assert_migrated()
+        self.assertEqual(sql("select count(*) from pg_locks where objid = 7 and not granted"), [1])
+
     def test_upgrade_gives_up_behind_a_reader_and_can_be_repeated(self) -> None:
         sql("alter table kabar_outbox drop column reference_digest")
         self.begin_dump("kabar_outbox")

@@ -11,8 +11,6 @@ use Throwable;
 /** @internal The application may mail its log. A warning must then neither cause itself again nor fail an email. */
 final class GuardedLogger extends AbstractLogger
 {
-    private static int $depth = 0;
-
     public function __construct(private readonly LoggerInterface $logger)
     {
     }
@@ -20,12 +18,17 @@ final class GuardedLogger extends AbstractLogger
     /** @param array<string, mixed> $context */
     public function log(mixed $level, mixed $message, array $context = []): void
     {
+        $text = trim("$message " . ($context['exception'] ?? null)?->getMessage());
+        $pause = new Timer("logged $message", seconds: 60); // a queue's worker may mail the record
+        if ($pause->isRunning()) {
+            error_log($text);
+            return;
+        }
+        $pause->start();
         try {
-            self::$depth++ === 0 ? $this->logger->log($level, $message, $context) : error_log("$message");
+            $this->logger->log($level, $message, $context);
         } catch (Throwable $failure) {
-            error_log("$message (Failed to log this: {$failure->getMessage()})");
-        } finally {
-            self::$depth--;
+            error_log("$text (Failed to log this: {$failure->getMessage()})");
         }
     }
 }

@@ -43,6 +43,14 @@ final class Example
         return $log;
     }
 
+    public static function advanceTimers(int $seconds): void
+    {
+        clearstatcache();
+        foreach (glob(sys_get_temp_dir() . '/kabar-timer-*') as $file) {
+            touch($file, filemtime($file) - $seconds);
+        }
+    }
+
     public static function newAddress(): string
     {
         return 'php-' . bin2hex(random_bytes(6)) . '@customers.kabar.example';

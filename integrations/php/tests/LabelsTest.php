@@ -40,6 +40,7 @@ final class LabelsTest extends LaravelCase
     {
         $query = fn () => DB::select('select * from missing');
         foreach ([$query, fn () => 'text', fn () => ['key' => [1]], fn () => ['to' => 'a@b'], 'Missing'] as $function) {
+            Example::advanceTimers(60);
             $this->assertSame(['kind' => 'own'], $this->labelled($function, ['X-Kabar-Kind' => 'own']));
         }
         $this->assertSame(5, substr_count($this->log(), 'labels'));

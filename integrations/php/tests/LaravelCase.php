@@ -24,6 +24,7 @@ abstract class LaravelCase extends TestCase
         $this->lastId = (int) DB::table('kabar_outbox')->max('id');
         $this->to = Example::newAddress();
         Log::getLogger()->getHandlers()[0]->clear();
+        Example::advanceTimers(60);
         config(['mail.mailers.kabar' => require Example::FOLDER . '/config/laravel.php']);
         Mail::forgetMailers();
     }

@@ -160,7 +160,7 @@ final class LaravelTest extends LaravelCase
     {
         $this->withRow(function (Closure $update, int $reference): void {
             $update("created_at = '2020-01-01'");
-            $this->advanceTimers(300);
+            Example::advanceTimers(300);
             logger()->getLogger()->pushProcessor(fn () => throw new RuntimeException('The log is full'));
             try {
                 $this->request("$reference");

@@ -63,6 +63,20 @@ final class MailedLogTest extends LaravelCase
         $this->assertSame([1, 2], [$this->reports, count($this->rows())]);
     }
 
+    public function testWarningThatIsMailedLaterIsMailedOnce(): void
+    {
+        config(['mail.mailers.kabar.labels' => fn () => throw new RuntimeException()]);
+        Event::forget(MessageLogged::class);
+        Event::listen(MessageLogged::class, fn (): int => ++$this->reports);
+
+        Log::error('The payment failed');
+        for ($jobs = 0; $jobs < min($this->reports, 10); $jobs++) {
+            $this->send();
+        }
+
+        $this->assertSame(2, $jobs);
+    }
+
     public function testWarningThatCannotBeLoggedCostsNoEmail(): void
     {
         config(['mail.mailers.kabar.labels' => fn (): array => ['colour' => 'red']]);

@@ -208,7 +208,7 @@ final class SymfonyTest extends TestCase
     {
         $this->withRow(function (Closure $update): void {
             $update("created_at = '2020-01-01'");
-            $this->advanceTimers(300);
+            Example::advanceTimers(300);
             $console = new Application(self::$container->get('kernel'));
             $console->register('pay')->setCode(fn (): int => $this->database->transactional($this->send(...)) ?? 0);
 

@@ -49,7 +49,7 @@ trait TableContract
             $this->assertCheck(1, 'over five minutes: 1.');
 
             foreach ([[300, 1], [0, 1], [240, 1], [60, 2]] as [$seconds, $warnings]) {
-                $this->advanceTimers($seconds);
+                Example::advanceTimers($seconds);
                 $this->request('7');
                 $this->assertSame($warnings, substr_count($this->log(), 'over five minutes'));
             }
@@ -111,7 +111,7 @@ trait TableContract
                 $this->assertStringContainsString('Run the migration add_reference', $this->failureOf($statuses));
             });
             $this->request("$reference"); // does not try the column yet
-            $this->advanceTimers(60);
+            Example::advanceTimers(60);
             $this->request("$reference");
 
             $this->assertCount(2, $statuses());
@@ -140,14 +140,6 @@ trait TableContract
             $test();
         } finally {
             $this->pdo()->exec("alter table kabar_outbox rename column elsewhere to $column");
-        }
-    }
-
-    private function advanceTimers(int $seconds): void
-    {
-        clearstatcache();
-        foreach (glob(sys_get_temp_dir() . '/kabar-timer-*') as $file) {
-            touch($file, filemtime($file) - $seconds);
         }
     }
 

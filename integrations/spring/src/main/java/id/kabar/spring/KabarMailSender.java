@@ -50,6 +50,7 @@ class KabarMailSender extends JavaMailSenderImpl {
   // Beans are resolved on use, so that a sender does not come to depend on the database's beans.
   private final BeanFactory beans;
   private final boolean direct;
+  private final ThrottledWarning sendFailures = new ThrottledWarning();
 
   KabarMailSender(JavaMailSenderImpl replaced, BeanFactory beans, boolean direct) {
     this.beans = beans;
@@ -79,7 +80,7 @@ class KabarMailSender extends JavaMailSenderImpl {
         sendOne(conversion.apply(message));
       } catch (MessagingException | IOException | SQLException | RuntimeException failure) {
         // An @Async method's future may never be read.
-        log.warn("Failed to send an email: " + failure);
+        sendFailures.report(failure, () -> log.warn("Failed to send an email: " + failure));
         failures.put(message, failure);
       }
     }

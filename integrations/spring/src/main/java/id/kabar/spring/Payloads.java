@@ -27,6 +27,7 @@ final class Payloads {
 
   private static final Log log = LogFactory.getLog(Payloads.class);
 
+  private final ThrottledWarning labelerFailures = new ThrottledWarning();
   private final SecretKeySpec salt;
   private final ObjectProvider<EmailLabeler> labelers;
   private final DistinctWarnings warnings = new DistinctWarnings(log);
@@ -78,7 +79,9 @@ final class Payloads {
       EmailLabeler labeler = labelers.getIfAvailable();
       labels = labeler == null ? null : labeler.label(message);
     } catch (Exception failure) {
-      log.warn("The EmailLabeler failed; using only the email's headers.", failure);
+      labelerFailures.report(
+          failure,
+          () -> log.warn("The EmailLabeler failed; using only the email's headers.", failure));
     }
     if (labels == null) {
       return EmailLabels.NONE;

@@ -26,15 +26,12 @@ final class TableCheck implements SmartInitializingSingleton {
         - Liquibase: include id/kabar/spring/schema/changelog.xml.
         - Flyway: call KabarSchema.create(context.getConnection()) in a Java migration.
         - Without either, set kabar.mail.initialize-schema=always.
+      """;
+  private static final String ALTERNATIVES =
+      """
       If another DataSource bean has the table, set kabar.mail.data-source to its name.
       If the table is created later, set kabar.mail.check-table=false.
       Tests can send without Kabar: set kabar.mail.direct=true.""";
-  private static final String SELECT_THE_SCHEMA =
-      """
-      The table is in %s, but a migration tool's default-schema does not apply to the application.
-      Add currentSchema=%s,public to spring.datasource.url and to Kabar's ORDERS_SHOP_OUTBOX_URL.
-      On MySQL and MariaDB, name that database in both URLs instead.
-      Only if that table belongs to another application, create your own, as the starter's README shows.""";
 
   private final Databases databases;
   private final ListableBeanFactory beans;
@@ -62,11 +59,22 @@ final class TableCheck implements SmartInitializingSingleton {
       }
     }
     if (missing.size() == databases.byName().size()) {
-      String schema = schemas.size() == 1 ? schemas.iterator().next() : "SCHEMA";
-      report(schemas.isEmpty() ? CREATE_THE_TABLE : SELECT_THE_SCHEMA.formatted(schemas, schema));
+      report(schemas.isEmpty() ? CREATE_THE_TABLE + ALTERNATIVES : selectOneOf(schemas));
     } else if (!missing.isEmpty()) {
       log.warn("Emails will fail in the databases " + missing + ", which lack kabar_outbox.");
     }
+  }
+
+  private static String selectOneOf(Set<String> schemas) {
+    return """
+        A table of that name is in %1$s. If it is not this application's, create one as the starter's README shows.
+        If your migration created it there, as with a default-schema:
+          - PostgreSQL: add currentSchema=%2$s,public to spring.datasource.url and to Kabar's
+            ORDERS_SHOP_OUTBOX_URL, and run: grant usage on schema %2$s to kabar
+          - MySQL and MariaDB: name that database in both URLs.
+        """
+            .formatted(schemas, schemas.size() == 1 ? schemas.iterator().next() : "SCHEMA")
+        + ALTERNATIVES;
   }
 
   private boolean findsTable(DataSource database) throws SQLException {
@@ -78,7 +86,7 @@ final class TableCheck implements SmartInitializingSingleton {
                     || Databases.ask(database, KabarSchema::exists)));
   }
 
-  /** Liquibase leaves its default schema selected on one of the pool's connections. */
+  /** Liquibase can leave its default schema selected on one of the pool's connections. */
   private boolean needsSecondConnection(DataSource database) {
     return liquibase().stream()
             .anyMatch(bean -> new BeanWrapperImpl(bean).getPropertyValue("defaultSchema") != null)

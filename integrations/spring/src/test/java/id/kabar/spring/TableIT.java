@@ -243,6 +243,7 @@ class TableIT {
   void liquibasesDefaultSchemaStopsTheStartupUntilTheUrlNamesIt() {
     sql.execute("drop table kabar_outbox; create schema app");
     try (var pool = pool("")) {
+      new JdbcTemplate(pool).execute("set search_path = app, public"); // as Liquibase 4 leaves it
       assertThatThrownBy(() -> shopOn(pool, liquibaseInApp(pool)).close())
           .hasMessageContaining(CURRENT_SCHEMA);
     }
@@ -318,6 +319,16 @@ class TableIT {
     assertThat(sql.queryForObject("select * from afterwards", String.class)).isEqualTo("20s");
     assertThat(sql.queryForList("select indexname from pg_indexes", String.class))
         .contains("kabar_outbox_reference");
+  }
+
+  @Test
+  void failedReportOfAFailedEmailCausesNoFurtherWarning() {
+    sql.execute("drop table kabar_outbox");
+
+    assertThatThrownBy(() -> shop.send(ANI)).hasMessageContaining("kabar_outbox");
+    assertThatThrownBy(() -> shop.send("admin@example.com")).hasMessageContaining("kabar_outbox");
+
+    assertThat(shop.log()).containsOnlyOnce("Failed to send an email");
   }
 
   @Test

@@ -212,7 +212,13 @@ class MailTransportsIT {
     Map<String, String> environment = environment(database);
     database.owner().execute("drop table kabar_outbox");
     run(environment, php(), "-r", PHPUNIT, "--", "-c", "integrations/php");
-    run(environment, python(), "-m", "unittest", "discover", MailerPackages.DJANGO_TESTS.toString());
+    run(
+        environment,
+        python(),
+        "-m",
+        "unittest",
+        "discover",
+        MailerPackages.DJANGO_TESTS.toString());
   }
 
   private Map<String, String> environment(ExampleDatabase database) {

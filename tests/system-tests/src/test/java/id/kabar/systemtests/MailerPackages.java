@@ -53,12 +53,18 @@ record MailerPackages(Path folder) {
   /** Returns the environment of the packages' tests, and of the shops that share their setup. */
   Map<String, String> environment(String databaseUrl, Path caches) {
     return Map.of(
-        "PYTHONPATH", folder.resolve("site-packages") + ":" + DJANGO_TESTS,
-        "PYTHONDONTWRITEBYTECODE", "1",
-        "SHOP_VENDOR", folder.resolve("vendor").toString(),
-        "SHOP_FOLDER", caches.toString(),
-        "TMPDIR", caches.toString(),
-        "DATABASE_URL", databaseUrl);
+        "PYTHONPATH",
+        folder.resolve("site-packages") + ":" + DJANGO_TESTS,
+        "PYTHONDONTWRITEBYTECODE",
+        "1",
+        "SHOP_VENDOR",
+        folder.resolve("vendor").toString(),
+        "SHOP_FOLDER",
+        caches.toString(),
+        "TMPDIR",
+        caches.toString(),
+        "DATABASE_URL",
+        databaseUrl);
   }
 
   static void run(Map<String, String> environment, String... command)
