@@ -37,7 +37,10 @@ const causeItem = ({ problem, detail, fix }) => element('li', '', element('p', '
     element('p', '', ...fix.split('`').map((part, index) => index % 2 ? element('code', '', part) : part)));
 
 /** @param {Flow} flow */
-function show({ state, since, searchIncomplete, latestEmailsFailed, causes }) {
+function show(flow) {
+  if (JSON.stringify(flow) === shown) return; // a screen reader announces every change
+  shown = JSON.stringify(flow);
+  const { state, since, searchIncomplete, latestEmailsFailed, causes } = flow;
   const words = WORDS[state] ?? WORDS.UNKNOWN;
   const { tone, headline, effect } = latestEmailsFailed && !words.effect ? LATEST_FAILED : words;
   document.body.classList.toggle('search-incomplete', searchIncomplete);
@@ -54,10 +57,6 @@ function show({ state, since, searchIncomplete, latestEmailsFailed, causes }) {
 
 /** Apart from the page's own updates, which an outage may stall. */
 export async function watchFlow() {
-  if (!document.hidden || !shown) {
-    const flow = await request('GET', '/flow', undefined, { background: true }).catch(() => NO_RESPONSE);
-    if (JSON.stringify(flow) !== shown) show(flow); // a screen reader announces every change
-    shown = JSON.stringify(flow);
-  }
+  if (!document.hidden || !shown) await request('GET', '/flow', undefined, { background: true }).then(show).catch(() => show(NO_RESPONSE));
   setTimeout(watchFlow, INTERVAL_MILLIS);
 }

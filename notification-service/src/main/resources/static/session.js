@@ -39,10 +39,11 @@ export async function request(method, path, body, { background = false } = {}) {
     signal: AbortSignal.timeout(15000),
   });
   if (response.status === 401) location.reload(); // shows the sign-in form at this URL
-  const json = await response.json().catch(() => ({}));
+  const json = response.status === 204 ? {} : await response.json().catch(() => null);
   if (!response.ok) {
-    throw new RequestFailed(json.detail ?? `${method} ${new URL(response.url).pathname} returned HTTP ${response.status}`, response.status, json.type);
+    throw new RequestFailed(json?.detail ?? `${method} ${new URL(response.url).pathname} returned HTTP ${response.status}`, response.status, json?.type);
   }
+  if (!json) throw new Error('Kabar’s response was incomplete or unreadable.');
   return json;
 }
 

@@ -52,6 +52,7 @@ export async function loadDays(get) {
     nextLoadAt = 0;
     showDays(chosen);
   } catch (problem) {
+    counts = undefined;
     byId('days-note').textContent = `The emails could not be counted: ${messageOf(problem)}`;
   }
 }

@@ -74,8 +74,8 @@ function render(order) {
 function show(order) {
   if (JSON.stringify(order) === JSON.stringify(shown)) return; // keeps the user's selection
   const first = !shown;
-  shown = order;
   keepingPlace(() => render(order));
+  shown = order; // only if it could be rendered, because the next update builds on it
   if (first) revealLinkedEmail();
 }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** An order and its emails on the support page, in a browser. */
@@ -88,6 +89,31 @@ class OrderPageIT extends ServiceWithWebhooks {
 
     browser.shows("#emails .badge", "Address does not exist");
     assertThat(browser.is("document.activeElement.matches('#emails .preview')")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"state\": \"FLO", "{}"})
+  void pollingSurvivesAnUnusableResponse(String body) {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    open("#/orders/" + order, "agent");
+    browser.shows("#emails .badge", "Sent");
+
+    browser.run(
+        """
+        window.send = fetch;
+        window.fetch = async url => (window.flowPolled ||= url.endsWith('/flow'), new Response('%s'));
+        """
+            .formatted(body));
+    browser.shows("#notice", "may be out of date");
+    eventually().until(() -> browser.is("window.flowPolled"));
+    browser.shows("#flow", "Kabar cannot tell");
+    report("g" + event, "bounced", messageOf(event));
+    operator().post("/provider/pause", Map.of("reason", "maintenance"));
+    browser.run("window.fetch = send");
+
+    browser.shows("#flow", "Emails are delayed");
+    browser.shows("#emails .badge", "Address does not exist");
   }
 
   @Test
