@@ -1,4 +1,4 @@
-// The dialog that confirms every action.
+// The dialog that confirms every change.
 import { byId, element, messageOf, typedById } from './dom.js';
 import { inWords } from './format.js';
 import { refresh } from './live.js';

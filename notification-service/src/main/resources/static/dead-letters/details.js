@@ -90,9 +90,9 @@ function showDetails(details, full) {
 
 byId('letter-close').addEventListener('click', () => byId('letter').close());
 
-byId('letter-full').addEventListener('click', () => confirmAction({
-  title: `Show the customer data of dead letter ${shown.letter.id}?`, text: 'This access is audited.', label: 'Show data',
-  run: () => loadDetails(shown.letter.id, true),
+byId('letter-full').addEventListener('click', () => loadDetails(shown.letter.id, true).catch(problem => {
+  byId('letter').close(); // it would cover the notice
+  showProblem(problem);
 }));
 
 byId('letter-replay').addEventListener('click', () => {

@@ -1,6 +1,6 @@
-// What staff can do with an order or an email. Each action is confirmed, and audited by the server.
+// What staff can do with an order or an email. Each change is confirmed, and the server audits every action.
 import { confirmAction } from '../confirm.js';
-import { byId, notify } from '../dom.js';
+import { byId, notify, showProblem } from '../dom.js';
 import { request } from '../session.js';
 import { showPreview } from './preview.js';
 import { corrections, emailName } from './words.js';
@@ -125,25 +125,18 @@ export function discard(order, email) {
 }
 
 /**
- * @param {Order} order
- * @param {Email} email
+ * Requests customer data, and drops a response that arrives after the user has left the view.
+ * @param {string} path
+ * @param {(data: any) => void} show
  */
-export function preview(order, email) {
-  confirmAction({
-    title: `Preview: ${emailName(order, email)}`, text: 'The email contains customer data. This access is audited.', label: 'Show preview',
-    run: () => request('GET', `${pathOf(order, email)}/preview`),
-    done: showPreview,
-  });
+export function reveal(path, show) {
+  const view = location.hash;
+  notify('');
+  request('GET', path).then(data => location.hash === view && show(data)).catch(showProblem);
 }
 
 /**
  * @param {Order} order
- * @param {(unmasked: Order) => void} show
+ * @param {Email} email
  */
-export function showAddress(order, show) {
-  confirmAction({
-    title: 'Show the address?', text: 'This access is audited.', label: 'Show address',
-    run: () => request('GET', `/orders/${order.orderId}?full=true`),
-    done: show,
-  });
-}
+export const preview = (order, email) => reveal(`${pathOf(order, email)}/preview`, showPreview);

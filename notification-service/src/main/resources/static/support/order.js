@@ -1,7 +1,7 @@
 // One order, or one standalone email, with its emails.
 import { byId, messageOf } from '../dom.js';
 import { isSupport } from '../session.js';
-import { correctAddress, showAddress } from './actions.js';
+import { correctAddress, reveal } from './actions.js';
 import { emailCard } from './email.js';
 import { plainHistory, technicalDetails } from './history.js';
 import { listUrl } from './route.js';
@@ -127,5 +127,5 @@ export async function loadOrder(get) {
   }
 }
 
-byId('order-full').addEventListener('click', () => shown && showAddress(shown, show));
+byId('order-full').addEventListener('click', () => shown && reveal(`/orders/${shown.orderId}?full=true`, show));
 byId('order-correct').addEventListener('click', () => shown && correctAddress(shown));

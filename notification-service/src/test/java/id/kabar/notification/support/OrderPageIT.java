@@ -80,12 +80,13 @@ class OrderPageIT extends ServiceWithWebhooks {
     awaitSent(event);
     open("#/orders/" + order, "agent");
     browser.click("#emails .preview");
+    browser.find("#preview[open]");
 
     report("g" + event, "bounced", messageOf(event));
     browser.run("performance.clearResourceTimings()");
     String polls = "performance.getEntriesByName(origin + '/orders/" + order + "')";
     eventually().until(() -> browser.is(polls + ".length > 1"));
-    browser.click("#act-cancel");
+    browser.click("#preview-close");
 
     browser.shows("#emails .badge", "Address does not exist");
     assertThat(browser.is("document.activeElement.matches('#emails .preview')")).isTrue();
@@ -181,7 +182,6 @@ class OrderPageIT extends ServiceWithWebhooks {
     awaitSent(event);
     open("#/orders/" + order, "agent");
     browser.click("#order-full");
-    browser.click("#act-do");
     browser.shows("#order-summary", OrderPaidRecords.ADDRESS);
 
     ORDERS.showsErasure(order);
@@ -238,7 +238,6 @@ class OrderPageIT extends ServiceWithWebhooks {
     browser.shows("#order-summary", "s***@pelanggan.example");
     assertThat(browser.url()).endsWith("#/orders/" + order);
     browser.click("#order-full");
-    browser.click("#act-do");
 
     browser.shows("#order-summary", OrderPaidRecords.ADDRESS);
     assertThat(browser.fitsTheWidth()).isTrue();
@@ -262,7 +261,6 @@ class OrderPageIT extends ServiceWithWebhooks {
     browser.assertAccessible("order-details");
 
     browser.click("#emails .preview");
-    browser.click("#act-do");
     eventually()
         .until(
             () ->
@@ -308,12 +306,10 @@ class OrderPageIT extends ServiceWithWebhooks {
     stock.attach("<i>stock.csv", true);
     ORDERS.requested(stock);
     browser.click("#emails .preview");
-    browser.click("#act-do");
     browser.shows("#preview-attachments", "<i>stock.csv");
     browser.click("#preview-close");
     browser.shows("#emails", "Attachments: text/csv");
     browser.click("#order-full");
-    browser.click("#act-do");
     browser.shows("#emails", "Attachments: <i>stock.csv");
     stock.attach("later.csv", true);
     ORDERS.requested(stock);
@@ -354,7 +350,6 @@ class OrderPageIT extends ServiceWithWebhooks {
     browser.shows("#order-summary", "Reference: R-" + event);
 
     browser.click("#emails .preview");
-    browser.click("#act-do");
 
     List<String> blocked = new ArrayList<>();
     eventually()
@@ -398,7 +393,6 @@ class OrderPageIT extends ServiceWithWebhooks {
     open("#/orders/" + message.id, "agent");
 
     browser.click("#emails .preview");
-    browser.click("#act-do");
 
     eventually().until(() -> browser.is("frames[0]?.document.images[0]?.naturalWidth === 1"));
   }

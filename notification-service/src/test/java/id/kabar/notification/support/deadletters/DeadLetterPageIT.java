@@ -53,7 +53,6 @@ class DeadLetterPageIT extends RunningService {
         .doesNotContain(OrderPaidRecords.ADDRESS, "partition");
 
     browser.click("#letter-full");
-    browser.click("#act-do");
     browser.shows("#letter-body", OrderPaidRecords.ADDRESS);
     assertThat(get("/dead-letters/" + id).toString()).contains("\"action\":\"SHOW\"");
   }
