@@ -85,7 +85,7 @@ function showDetails(details, full) {
   byId('letter-discard').hidden = letter.state !== 'OPEN';
   byId('letter-replay').hidden = !['OPEN', 'REPLAYED'].includes(letter.state) || Boolean(obstacle && !obstacle.yieldsToForce);
   byId('letter-replay').textContent = obstacle ? 'Force replay…' : 'Replay…';
-  byId('letter-replay').className = isUnknown(letter) ? '' : 'main';
+  byId('letter-replay').className = obstacle || isUnknown(letter) || ['REJECTED', 'BOUNCED'].includes(letter.cause) ? '' : 'main';
 }
 
 byId('letter-close').addEventListener('click', () => byId('letter').close());

@@ -45,33 +45,11 @@ byId('filter').addEventListener('submit', event => event.preventDefault());
 byId('filter').addEventListener('change', () => refresh());
 byId('filter').addEventListener('reset', () => setTimeout(refresh));
 
-// Causes as bars
-
 function showCauses(counts) {
-  const open = cause => counts[cause]?.OPEN ?? 0;
-  const largest = Math.max(1, ...Object.keys(CAUSES).map(open));
-  const all = Object.keys(CAUSES).reduce((sum, cause) => sum + open(cause), 0);
-  byId('waiting').textContent = all === 0 ? 'No open dead letters' : plural(all, 'open dead letter');
-  byId('causes').parentElement.hidden = all === 0;
-  const chosen = choices.cause.value;
-  for (const cause of Object.keys(CAUSES)) {
-    let bar = document.getElementById('cause-' + cause);
-    if (!bar) {
-      bar = button('', () => choose(cause));
-      bar.id = 'cause-' + cause;
-      bar.append(element('span', 'name', CAUSES[cause]), element('span', 'track', element('span', 'fill')), element('span', 'count'));
-      byId('causes').append(element('li', '', bar));
-    }
-    bar.querySelector('.fill').style.setProperty('--share', open(cause) / largest);
-    bar.querySelector('.count').textContent = open(cause).toLocaleString();
-    bar.parentElement.hidden = open(cause) === 0 && cause !== chosen;
-    bar.setAttribute('aria-pressed', cause === chosen);
-  }
-}
-
-function choose(cause) {
-  choices.cause.value = choices.cause.value === cause ? '' : cause;
-  refresh();
+  const open = Object.entries(counts).filter(([, states]) => states.OPEN > 0);
+  const all = open.reduce((sum, [, states]) => sum + states.OPEN, 0);
+  byId('waiting').textContent = all === 0 ? 'No open dead letters'
+      : `${all.toLocaleString()} open: ` + open.map(([cause, states]) => `${states.OPEN.toLocaleString()} ${causeName(cause).toLowerCase()}`).join(', ');
 }
 
 // Replays
@@ -79,6 +57,7 @@ function choose(cause) {
 function showJobs(jobs) {
   const recent = jobs.filter(job => job.state === 'RUNNING' || Date.now() - new Date(job.endedAt) < 600000).slice(0, 5);
   byId('jobs-section').hidden = recent.length === 0;
+  byId('jobs-section').classList.toggle('ended', recent.every(job => job.state !== 'RUNNING'));
   const shown = new Set(recent.map(job => 'job-' + job.id));
   for (const item of [...byId('jobs').children]) if (!shown.has(item.id)) item.remove();
   for (const job of recent) {
@@ -158,7 +137,6 @@ function showLetters(letters, more) {
   const actable = letters.length > 0 && (filter().state ?? 'OPEN') === 'OPEN';
   byId('replay-all').disabled = byId('discard-all').disabled = !actable;
   byId('arrived').hidden = !letters.some(isUnknown);
-  byId('replay-all').className = byId('arrived').hidden ? 'main' : '';
 }
 
 async function letters(get) {
@@ -183,6 +161,7 @@ async function load(get) {
   const asked = JSON.stringify(filter());
   if (asked !== last) pages = 1;
   last = asked;
+  byId('filter-active').textContent = asked === JSON.stringify({ state: 'OPEN' }) ? '' : ' (active)';
   const [causes, jobs] = await Promise.all([get('/dead-letters/causes'), get('/dead-letters/jobs'), letters(get)]);
   showCauses(causes);
   showJobs(jobs.jobs);

@@ -39,8 +39,8 @@ class DeadLetterPageIT extends RunningService {
   void countsAndListsDeadLettersWithTheirHistory() {
     List<UUID> events = rejected(3);
     open();
-    assertThat(browser.text("#cause-REJECTED .count")).isEqualTo("3");
-    assertThat(browser.text("#waiting")).isEqualTo("3 open dead letters");
+    assertThat(browser.text("#waiting")).isEqualTo("3 open: 3 rejected");
+    assertThat(browser.isVisible("main .main, #filter")).isFalse();
     assertThat(browser.all("#letters tr")).hasSize(3);
     assertThat(browser.text("#letters tr"))
         .contains("s***@pelanggan.example", "No automatic retry");
@@ -87,10 +87,9 @@ class DeadLetterPageIT extends RunningService {
     List<UUID> events = rejected(4);
     jdbc.sql("update dead_letter set replays = 5 where event_id = ?").param(events.get(3)).update();
     open();
-    browser.click("#cause-REJECTED");
-    eventually()
-        .until(
-            () -> browser.find("#cause-REJECTED").getDomAttribute("aria-pressed").equals("true"));
+    browser.click("#filters summary");
+    browser.click("[name=cause] [value=REJECTED]");
+    browser.shows("#filters summary", "active");
     browser.click("#replay-all");
     browser.shows(
         "#act-text", "3 of 4 open dead letters with the cause “Rejected” will be replayed.");
@@ -193,6 +192,7 @@ class DeadLetterPageIT extends RunningService {
     awaitDeadLetter(event, "OPEN REJECTED");
     open();
 
+    browser.click("#filters summary");
     browser.find("[name=orderId]").sendKeys("INV/" + order, Keys.TAB);
 
     eventually().until(() -> browser.all("#letters tr").size() == 1);
@@ -205,6 +205,7 @@ class DeadLetterPageIT extends RunningService {
     jdbc.sql("update processed_event set copy_of = ? where event_id = ?").params(events).update();
     open();
 
+    browser.click("#filters summary");
     browser.find("[name=copies]").sendKeys("Only", Keys.TAB);
 
     eventually().until(() -> browser.all("#letters tr").size() == 1);
@@ -240,6 +241,6 @@ class DeadLetterPageIT extends RunningService {
 
   private void open() {
     browser.open("http://localhost:%d/dead-letters/".formatted(port), "operator", "secret");
-    browser.find("#cause-REJECTED");
+    browser.shows("#waiting", "open");
   }
 }
