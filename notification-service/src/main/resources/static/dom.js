@@ -47,6 +47,16 @@ export function button(label, act, className = '') {
  */
 export const link = (label, href, className = '') => Object.assign(element('a', className, label), { href });
 
+/**
+ * Leaves equal content in place, so that an update keeps the focus and the user's selection.
+ * @param {Element | null} parent
+ * @param {Content[]} content
+ */
+export function setContent(parent, ...content) {
+  const next = element('div', '', ...content);
+  if (parent?.innerHTML !== next.innerHTML) parent?.replaceChildren(...next.childNodes);
+}
+
 /** @param {[string, Content | false | null | undefined][]} pairs terms and values; a pair without a value is omitted */
 export const definitions = pairs => element('dl', '',
     ...pairs.flatMap(([term, value]) => value ? [element('dt', '', term), element('dd', '', value)] : []));

@@ -1,9 +1,9 @@
 // Shows the server's answer to "are emails flowing?": a banner on every page unless they are, and one line where a page has a place for it.
-import { element } from './dom.js';
-import { capitalized, shortTime } from './format.js';
-import { request } from './session.js';
+import { element, link } from './dom.js';
+import { shortTime } from './format.js';
+import { request, root } from './session.js';
 
-/** @typedef {{problem: string, detail: string, fix: string}} Cause */
+/** @typedef {{code: string | null, problem: string, detail: string, fix: string}} Cause */
 /** @typedef {{state: string, since: string | null, searchIncomplete: boolean, latestEmailsFailed?: boolean, causes: Cause[]}} Flow */
 
 const INTERVAL_MILLIS = 5000;
@@ -32,15 +32,15 @@ export const banner = Object.assign(element('div'), { id: 'flow', role: 'status'
 
 let shown = '';
 
-/** @param {Cause} cause its commands are in backticks */
-const causeItem = ({ problem, detail, fix }) => element('li', '', element('p', '', `${problem}. ${capitalized(detail)}`),
-    element('p', '', ...fix.split('`').map((part, index) => index % 2 ? element('code', '', part) : part)));
+/** The latest answer. The window gets the event `flow` when it changes. */
+export let latestFlow = NO_RESPONSE;
 
 /** @param {Flow} flow */
 function show(flow) {
   if (JSON.stringify(flow) === shown) return; // a screen reader announces every change
   shown = JSON.stringify(flow);
   const { state, since, searchIncomplete, latestEmailsFailed, causes } = flow;
+  const problems = causes.map(cause => `${cause.problem}. `);
   const words = WORDS[state] ?? WORDS.UNKNOWN;
   const { tone, headline, effect } = latestEmailsFailed && !words.effect ? LATEST_FAILED : words;
   document.body.classList.toggle('search-incomplete', searchIncomplete);
@@ -51,8 +51,10 @@ function show(flow) {
   banner.dataset.tone = tone;
   banner.replaceChildren(...effect ? [
     element('p', '', element('strong', '', headline), ...since ? [' (since ', shortTime(since), ')'] : []),
-    element('p', '', effect, ' Tell the operator: the person who runs Kabar for your shop can fix this.'),
-    element('ul', '', ...causes.map(causeItem))] : []);
+    element('p', '', effect, element('span', 'not-operator', ' Tell the operator, who runs Kabar for your shop.')),
+    element('p', 'cause may-monitor', ...problems, link('See the overview', `${root}/#/overview`))] : []);
+  latestFlow = flow;
+  dispatchEvent(new Event('flow'));
 }
 
 /** Apart from the page's own updates, which an outage may stall. */

@@ -1,9 +1,8 @@
-// The reconciliation balance of a chosen period.
-import { byId, element, link, messageOf, typedById } from '../dom.js';
-import { formatTime, plural, time } from '../format.js';
+// Reconciliation's warnings, and its balance of a chosen period.
+import { byId, element, link, messageOf, setContent, typedById } from '../dom.js';
+import { formatTime, plural } from '../format.js';
 import { refresh } from '../live.js';
-import { lookupUrl, orderUrl } from './route.js';
-import { duration, showState } from './status.js';
+import { listUrl } from './route.js';
 
 /**
  * @typedef {object} Reconciliation
@@ -12,41 +11,11 @@ import { duration, showState } from './status.js';
  * @property {Record<string, number>} balance
  * @property {string} coveredFrom
  * @property {{from: string, to: string} | null} gap
- * @property {{orderId: string, occurredAt: string}[] | null} missingEvents
- * @property {{open: number, reports: Rejection[], wrongRecipients?: {open: number, rows: number}} | null} rejectedReports
- * @property {{problem: string | null, late: boolean, waiting: number, oldestWaitingSeconds: number, failed: number} | null} shopOutbox
+ * @property {{open: number, wrongRecipients?: {open: number, rows: number}} | null} rejectedReports
+ * @property {{enabled: boolean, problem: string | null, waiting: number, oldestWaitingSeconds: number, failed: number} | null} shopOutbox
  */
-
-/** @typedef {{id: number, kind: string, orderNumber?: string, orderId?: string, reference?: string, lastAt: string, detail: string}} Rejection */
 
 const form = typedById('period', HTMLFormElement);
-
-/**
- * @param {Reconciliation} report
- * @returns {[tone: string, text: string]}
- */
-function reconciliationState({ state, problem, balance, coveredFrom, gap, rejectedReports, shopOutbox }) {
-  if (state === 'DISABLED') return ['wait', problem];
-  if (state === 'FAILING') return ['bad', `Reconciliation cannot run: ${problem}`];
-  if (state === 'STARTING') return ['wait', 'Reconciliation is starting.'];
-  if (balance.missing > 0) return ['bad', `${plural(balance.missing, 'event')} missing.`];
-  if (gap) return ['bad', `Events from ${formatTime(gap.from)} to ${formatTime(gap.to)} expired before they were reconciled, so emails of that period may be missing.`];
-  if (shopOutbox?.problem) return ['bad', `The shop’s outbox cannot be checked: ${shopOutbox.problem}`];
-  if (shopOutbox?.late) return ['bad', `The shop’s outbox is late: ${plural(shopOutbox.waiting, 'row')} waiting, the oldest for ${duration(shopOutbox.oldestWaitingSeconds * 1000)}.`];
-  const routine = rejectedReports?.wrongRecipients ?? { open: 0, rows: 0 };
-  if (shopOutbox && shopOutbox.failed > routine.rows) return ['bad', `No event is missing, but ${plural(shopOutbox.failed, 'row')} of the shop’s outbox failed, which caused no email.`];
-  if (rejectedReports?.open) return [rejectedReports.open > routine.open ? 'bad' : 'plain', `No event is missing, but Kabar rejected ${plural(rejectedReports.open, 'report')} from the shop, which caused no email.`];
-  const recovered = balance.recovered ? `; ${plural(balance.recovered, 'lost event')} recovered automatically` : '';
-  return ['good', `Every event is accounted for${recovered}. Coverage starts ${formatTime(coveredFrom)}.`];
-}
-
-/** @param {Rejection} rejection */
-function rejectionItem({ id, kind, orderNumber, orderId, reference, lastAt, detail }) {
-  const order = orderNumber ?? orderId;
-  const of = order ? [' of ', link(order, lookupUrl(order))] : kind === 'email' ? [] : [' of an unknown order'];
-  return element('li', '', `Rejected report ${id}: the ${kind}`, kind === 'email' && reference ? ` ${reference}` : '', ...of,
-      ', ', time(lastAt), `: ${detail}`);
-}
 
 const enteredPeriod = () => new URLSearchParams(
     [...new FormData(form)].filter(([, value]) => value).map(([name, value]) => [name, new Date(String(value)).toISOString()]));
@@ -55,23 +24,45 @@ const enteredPeriod = () => new URLSearchParams(
 typedById('period-from', HTMLInputElement).value = new Date(Date.now() - (24 * 60 + new Date().getTimezoneOffset()) * 60000).toISOString().slice(0, 16);
 let period = enteredPeriod();
 
+/** @param {Reconciliation} report of all time */
+export function showWarnings({ state, problem, balance, gap, rejectedReports, shopOutbox }) {
+  const rejected = rejectedReports?.open ?? 0;
+  const routine = rejectedReports?.wrongRecipients ?? { open: 0, rows: 0 };
+  const failedRows = (shopOutbox?.failed ?? 0) - routine.rows;
+  /** @type {[tone: string, text: string | false | null, list?: string][]} */
+  const warnings = [
+    ['wait', state === 'DISABLED' && problem],
+    ['wait', state === 'STARTING' && 'Reconciliation is starting.'],
+    ['bad', state === 'FAILING' && `Reconciliation cannot run: ${problem}`],
+    ['bad', balance.missing > 0 && `${plural(balance.missing, 'event')} missing.`, listUrl({ state: 'MISSING' })],
+    ['bad', gap && `Events from ${formatTime(gap.from)} to ${formatTime(gap.to)} expired before they were reconciled, so emails of that period may be missing.`],
+    ['bad', failedRows > 0 && `${plural(failedRows, 'row')} of the shop’s table failed, which caused no email.`],
+    [rejected > routine.open ? 'bad' : 'plain', rejected > 0 && `Kabar rejected ${plural(rejected, 'report')} from the shop, which caused no email.`, listUrl({ attention: '1' })]];
+  setContent(byId('warnings'), ...warnings.flatMap(([tone, text, list]) => {
+    if (!text) return [];
+    const item = element('li', 'state', text, ' ', list ? link('See the list', list) : '');
+    item.dataset.tone = tone;
+    return item;
+  }));
+}
+
 /** @param {import('../live.js').Get} get */
 export async function loadBalance(get) {
+  if (!byId('reconciliation').hasAttribute('open')) return;
   try {
     /** @type {Reconciliation} */
-    const report = await get('/reconciliation?' + period);
-    showState('reconciliation', ...reconciliationState(report));
-    byId('balance').hidden = !report.balance || report.state === 'DISABLED';
-    for (const cell of byId('balance').querySelectorAll('dd')) cell.textContent = report.balance?.[cell.dataset.count ?? ''].toLocaleString();
-    byId('missing').replaceChildren(...(report.missingEvents ?? []).map(event =>
-        element('li', '', 'Missing: the event of ', time(event.occurredAt), ' in the history of ', link(event.orderId, orderUrl(event.orderId)))));
-    byId('rejected').replaceChildren(...(report.rejectedReports?.reports ?? []).map(rejectionItem));
+    const { state, balance, coveredFrom } = await get('/reconciliation?' + period);
+    byId('balance').hidden = state === 'DISABLED';
+    for (const cell of byId('balance').querySelectorAll('dd')) cell.textContent = balance[cell.dataset.count ?? ''].toLocaleString();
+    byId('coverage').textContent = state === 'DISABLED' ? 'Reconciliation is off.'
+        : `Coverage starts ${formatTime(coveredFrom)}.` + (balance.recovered ? ` ${plural(balance.recovered, 'lost event')} recovered automatically.` : '');
   } catch (problem) {
-    showState('reconciliation', 'bad', `Failed to load the balance: ${messageOf(problem)}`);
+    byId('coverage').textContent = `Failed to load the balance: ${messageOf(problem)}`;
     byId('balance').hidden = true;
   }
 }
 
+byId('reconciliation').addEventListener('toggle', refresh);
 form.addEventListener('submit', event => {
   event.preventDefault();
   period = enteredPeriod();

@@ -1,5 +1,5 @@
 // The chart of emails per minute.
-import { byId, typedById } from '../dom.js';
+import { typedById } from '../dom.js';
 import { plural } from '../format.js';
 
 /**
@@ -24,7 +24,6 @@ export function showChart(minutes) {
   const chart = typedById('chart', SVGSVGElement);
   const total = minutes.reduce((sum, minute) => sum + minute.emails, 0);
   const peak = Math.max(0, ...minutes.map(minute => minute.emails));
-  byId('sent').textContent = total.toLocaleString();
   chart.setAttribute('aria-label', `${plural(total, 'email')} in the last hour, ${peak.toLocaleString()} in the busiest minute`);
 
   const magnitude = 10 ** Math.floor(Math.log10(Math.max(1, peak)));

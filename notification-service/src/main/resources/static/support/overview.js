@@ -1,39 +1,76 @@
-// The overview for operators and readers: the state of sending, and the open dead letters.
-import { byId, element } from '../dom.js';
-import { causeName } from '../format.js';
+// The overview for operators and readers: loads the figures of each stage.
+import { byId } from '../dom.js';
+import { latestFlow } from '../flow.js';
 import { isSupport } from '../session.js';
-import { loadBalance } from './balance.js';
+import { loadBalance, showWarnings } from './balance.js';
 import { showChart } from './chart.js';
-import { duration } from './status.js';
+import { markStages, showCount, showWaiting } from './stages.js';
 
 /**
  * @typedef {object} Provider
+ * @property {string | null} reason
  * @property {string | null} lastFailure
  * @property {{name: string, active: boolean} | null} fallback
- * @property {number} waiting
- * @property {number} oldestMillis
+ * @property {{emails: number, oldestMillis: number}} [pending] version 0.7.0 omits it
  */
 
-/** @param {Provider} provider */
-function showProvider(provider) {
-  byId('fallback').textContent = provider.fallback?.active
-      ? `Emails go to the fallback provider ${provider.fallback.name}. The primary provider’s last failure: ${provider.lastFailure ?? 'not recorded'}` : '';
-  byId('waiting').textContent = provider.waiting.toLocaleString();
-  byId('oldest').textContent = provider.waiting ? duration(provider.oldestMillis) : '–';
+/** @type {boolean | undefined} */
+let paused;
+
+/** In the last hour. @type {number | undefined} */
+let sent;
+
+function showDelay() {
+  // Below the mark, the number of sent emails would read as that of the waiting ones.
+  if (markStages(paused).includes('provider') && paused === false) showCount('provider', 'Stopped', 'accepts no emails');
+  else showCount('provider', sent, 'sent in the last hour');
 }
 
-/** @param {Record<string, Record<string, number>>} causes counts by cause and state */
-function showDeadLetterCounts(causes) {
-  const open = Object.entries(causes).map(([cause, states]) => ({ cause, count: states.OPEN ?? 0 })).filter(({ count }) => count > 0);
-  byId('open').textContent = open.reduce((sum, { count }) => sum + count, 0).toLocaleString();
-  byId('causes').replaceChildren(...open.map(({ cause, count }) =>
-      element('li', '', element('span', '', causeName(cause)), element('strong', '', count.toLocaleString()))));
-  if (open.length === 0) byId('causes').append(element('li', 'soft', 'None.'));
+/** @param {import('./balance.js').Reconciliation} report of all time */
+function showArrivals(report) {
+  const { state, balance, shopOutbox: table } = report;
+  if (!table || table.problem) showCount('table', undefined);
+  else if (table.enabled) showWaiting('table', table.waiting, table.oldestWaitingSeconds * 1000);
+  else showCount('table', 'Not used');
+  // Without Kafka, reconciliation can fail after it has counted. The flow has these causes only while the counts are current.
+  const current = table && (state === 'OK' || latestFlow.causes.some(({ code }) => code === 'OUTBOX_LATE' || code === 'EVENTS_UNREAD'));
+  showWaiting('outbox', current ? balance.unpublished : undefined);
+  showWaiting('kafka', current ? balance.unread : undefined);
+  showWarnings(report);
 }
+
+/** @param {Provider} provider */
+function showInbox({ reason, lastFailure, fallback, pending }) {
+  showWaiting('inbox', pending?.emails, pending?.oldestMillis);
+  paused = reason === 'MANUAL';
+  showDelay();
+  byId('fallback').textContent = fallback?.active
+      ? `Emails go to the fallback provider ${fallback.name}. The primary provider’s last failure: ${lastFailure ?? 'not recorded'}` : '';
+}
+
+/** @param {Parameters<typeof showChart>[0]} minutes */
+function showSent(minutes) {
+  sent = minutes.reduce((sum, minute) => sum + minute.emails, 0);
+  showDelay();
+  showChart(minutes);
+}
+
+/** @param {string[]} stages those whose counts a failed request has left unknown */
+const unknown = (...stages) => (/** @type {unknown} */ problem) => {
+  for (const stage of stages) showCount(stage, undefined);
+  if (stages.includes('provider')) sent = undefined;
+  throw problem;
+};
 
 /** @param {import('../live.js').Get} get */
 export async function loadOverview(get) {
   if (isSupport()) return;
   await Promise.all([
-    loadBalance(get), get('/provider').then(showProvider), get('/sent').then(showChart), get('/dead-letters/causes').then(showDeadLetterCounts)]);
+    get('/reconciliation').then(showArrivals).catch(unknown('table', 'outbox', 'kafka')),
+    get('/provider').then(showInbox).catch(unknown('inbox')),
+    get('/sent').then(showSent).catch(unknown('provider')),
+    get('/emails/attention').then(({ emails }) => showCount('dead', emails, 'waiting for a person')).catch(unknown('dead')),
+    loadBalance(get)]);
 }
+
+addEventListener('flow', showDelay);

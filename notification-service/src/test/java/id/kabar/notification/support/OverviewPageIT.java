@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.WebElement;
 
 /** The overview for operators and readers, in a browser. */
 @Tag("slow")
@@ -40,9 +41,12 @@ class OverviewPageIT extends ServiceWithWebhooks {
     awaitSent(event);
     open("operator");
 
-    browser.shows("#provider[data-tone=wait]", "Kabar cannot tell");
+    browser.shows("#flow", "Kabar cannot tell");
+    browser.shows("#warnings", "Reconciliation cannot run");
+    assertThat(browser.text("#stage-outbox .count")).isEqualTo("Unknown");
     try (var _ = ORDERS.hasAnEmptyFeed()) {
       browser.shows("#provider[data-tone=good]", "Emails are being sent");
+      browser.shows("#stage-outbox", "0\nwaiting");
       PROVIDER.answers(422, "No such user");
       for (String name : List.of("ani", "budi", "citra")) {
         records().paidBy(name + "@example.com", UUID.randomUUID());
@@ -50,7 +54,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
       browser.shows("#provider[data-tone=plain]", "did not accept the latest emails");
       assertThat(browser.text("#flow")).isEmpty();
     }
-    eventually().until(() -> browser.text("#sent").matches("[1-9].*"));
+    eventually().until(() -> browser.text("#stage-provider .count").matches("[1-9].*"));
     assertThat(browser.all("#chart text.count")).hasSize(3);
     assertThat(browser.all("#chart text.time")).hasSizeGreaterThan(3);
     browser.assertAccessible("overview");
@@ -64,18 +68,45 @@ class OverviewPageIT extends ServiceWithWebhooks {
     operator().post("/provider/pause", Map.of("reason", "<b>maintenance"));
     browser.size(360, 740);
 
-    for (String page : List.of("/dead-letters/", "/templates/", "/#/overview")) {
+    for (String page : List.of("/dead-letters/", "/templates/")) {
       browser.open("http://localhost:" + port + page, "operator", "secret");
-      browser.shows("#flow", "<b>maintenance");
+      browser.shows("#flow", "Sending is suspended");
     }
-    browser.shows("#provider[data-tone=bad]", "Emails are delayed");
-    assertThat(browser.text("#flow")).contains("kabar notifications status");
+    assertThat(browser.text("#flow")).doesNotContain("Tell the operator");
+    browser.click("#flow a");
+    browser.shows("#causes", "<b>maintenance");
+    browser.shows("#stage-inbox", "Held up here");
+    assertThat(browser.text("#causes")).contains("kabar notifications status");
     assertThat(browser.fitsTheWidth()).isTrue();
     browser.assertAccessible("delay-phone");
 
     open("agent");
     browser.shows("#flow", "Emails are delayed (since ");
-    assertThat(browser.text("#flow")).contains("Login codes").doesNotContain("maintenance");
+    assertThat(browser.text("#flow"))
+        .contains("Login codes", "Tell the operator")
+        .doesNotContain("suspended");
+  }
+
+  @Test
+  void stagesShowWhatWaitsWhateverItsAgeAndUnknownAfterAFailedRequest() {
+    open("operator");
+    browser.run(
+        """
+        const responses = {
+          '/flow': { state: 'DELAYED', causes: [{ code: 'OUTBOX_LATE', problem: 'Late', detail: '', fix: '' }] },
+          '/reconciliation': { state: 'FAILING', balance: { unpublished: 7, unread: 2 }, shopOutbox: { problem: 'denied', waiting: 0 } },
+          '/provider': { waiting: 1, pending: { emails: 5, oldestMillis: 120000 } },
+          '/emails/attention': { emails: 3 },
+        };
+        window.fetch = async url => Response.json(responses[url.slice(origin.length)] ?? null);
+        """);
+
+    browser.shows("#stage-outbox", "7\nwaiting\nHeld up here");
+    browser.shows("#stage-inbox", "5\nwaiting, up to 2 min");
+    assertThat(browser.all("#stages .count"))
+        .map(WebElement::getText)
+        .containsExactly("Unknown", "7", "2", "5", "Unknown", "3");
+    assertThat(browser.text("#stages")).containsOnlyOnce("Held up here");
   }
 
   @Test
@@ -87,12 +118,13 @@ class OverviewPageIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void rejectedPaymentIsShownBesideTheBalanceAndFoundByItsNumber() {
+  void rejectedPaymentIsAWarningAndIsFoundByItsNumber() {
     ORDERS.rejected("<b>INV/404");
     open("operator");
 
-    browser.shows("#rejected", "the payment of <b>INV/404");
-    browser.click("#rejected a");
+    browser.shows("#warnings", "Kabar rejected 1 report");
+    browser.click("#warnings a");
+    browser.click("#report-list a");
 
     browser.shows("#search-status", "Kabar rejected the shop’s request");
     browser.click("#matches summary");
@@ -109,6 +141,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
             """)
         .update();
     open("operator");
+    browser.click("#reconciliation summary");
     browser.shows("[data-count=expected]", "0");
 
     browser.find("#period [name=from]").clear();

@@ -1,0 +1,52 @@
+// The way of an email: what waits at each stage, and which stage causes a delay.
+import { byId, element, setContent } from '../dom.js';
+import { latestFlow } from '../flow.js';
+import { capitalized, duration } from '../format.js';
+
+/** @import { Cause } from '../flow.js' */
+
+/** The stage of each cause. A check that has failed blames none. @type {Record<string, string>} */
+const STAGES = {
+  SHOP_OUTBOX_UNREADABLE: 'table', SHOP_OUTBOX_LATE: 'table', ORDER_SERVICE_UNAVAILABLE: 'table',
+  OUTBOX_LATE: 'outbox',
+  EVENTS_UNREAD: 'kafka', EVENTS_MISSING: 'kafka',
+  LEDGER_NOT_VERIFIED: 'inbox', EMAILS_LATE: 'inbox',
+  SENDING_SUSPENDED: 'provider',
+};
+
+/**
+ * @param {string} stage
+ * @param {number | string | undefined} count undefined if Kabar cannot see it
+ */
+export function showCount(stage, count, unit = '') {
+  const card = byId(`stage-${stage}`);
+  card.classList.toggle('idle', typeof count !== 'number' || count === 0);
+  setContent(card.querySelector('.count'), count?.toLocaleString() ?? 'Unknown');
+  setContent(card.querySelector('.unit'), count === undefined ? '' : unit);
+}
+
+/**
+ * @param {string} stage
+ * @param {number | undefined} count
+ */
+export const showWaiting = (stage, count, oldestMillis = 0) =>
+    showCount(stage, count, count && oldestMillis >= 1000 ? `waiting, up to ${duration(oldestMillis)}` : 'waiting');
+
+/** @param {string} text its commands are in backticks */
+const paragraph = text => element('p', '', ...text.split('`').map((part, index) => index % 2 ? element('code', '', part) : part));
+
+/** @param {Cause} cause */
+const causeItem = ({ problem, detail, fix }) =>
+    element('li', 'card attention', element('strong', '', problem), element('p', '', capitalized(detail)), paragraph(fix));
+
+/** Returns the marked stages. @param {boolean} [paused] whether sending is suspended although the provider is not at fault */
+export function markStages(paused) {
+  const { state, causes } = latestFlow;
+  const delayed = causes.map(({ code }) => paused && code === 'SENDING_SUSPENDED' ? 'inbox' : STAGES[code ?? '']);
+  for (const stage of new Set(Object.values(STAGES))) {
+    setContent(byId(`stage-${stage}`).querySelector('.mark'), delayed.includes(stage) ? 'Held up here' : '');
+  }
+  byId('causes').dataset.tone = state === 'DELAYED' ? 'bad' : 'wait';
+  setContent(byId('causes'), ...causes.map(causeItem));
+  return delayed;
+}
