@@ -10,6 +10,9 @@ let counts;
 let chosen = '';
 let nextLoadAt = 0;
 
+// On a phone, the chart would push the first emails off the screen.
+byId('daily').toggleAttribute('open', !matchMedia('(max-width: 44rem)').matches);
+
 /** @param {string} text starts with a date, which is shown whatever the browser's time zone */
 export const dayName = text => new Date(text.slice(0, 10)).toLocaleDateString(undefined, { weekday: 'short', month: 'short', day: 'numeric', timeZone: 'UTC' });
 

@@ -61,6 +61,7 @@ function render(order) {
   byId('order-full').hidden = erased || !order.customer?.includes('***');
   byId('order-correct').hidden = erased || !order.status || !order.customer?.includes('@');
   byId('order-note').textContent = order.note ?? '';
+  byId('subjects-hint').hidden = erased || !order.emails.some(email => email.private && !email.secret && !email.subject);
   byId('no-emails').hidden = order.emails.length > 0;
   byId('emails').replaceChildren(...order.emails.map(email => emailCard(order, email)));
   byId('order-history').replaceChildren(plainHistory(ownSteps), order.key && ownSteps.length === 0 ? ''

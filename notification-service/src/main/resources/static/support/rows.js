@@ -36,7 +36,6 @@ function fill(row, email) {
   row.querySelector('.recipient')?.replaceChildren(email.recipient ?? '', email.ccOrBcc ? element('span', 'detail', 'Cc or Bcc') : '');
   row.querySelector('.situation')?.replaceChildren(badge(email));
   row.classList.toggle('message', Boolean(email.message));
-  if (email.private) row.dataset.private = email.subject ? 'titled' : 'untitled';
   markAttention(row, email);
 }
 

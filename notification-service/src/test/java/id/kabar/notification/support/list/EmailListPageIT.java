@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 import tools.jackson.databind.JsonNode;
 
@@ -49,6 +50,19 @@ class EmailListPageIT extends ServiceWithWebhooks {
     browser.size(360, 740);
     assertThat(browser.fitsTheWidth()).isTrue();
     browser.assertAccessible("list-phone");
+  }
+
+  @Test
+  void phoneShowsTheFirstEmailBelowTheBanner() {
+    awaitSent(records().paid());
+    post("/provider/pause", "{\"reason\":\"maintenance\"}").expect(200);
+    browser.size(360, 740);
+    open("");
+
+    browser.shows("#flow", "Emails are delayed");
+
+    Rectangle row = browser.find("#rows tr").getRect();
+    assertThat(row.y + row.height).isLessThan(640);
   }
 
   @Test
@@ -366,7 +380,8 @@ class EmailListPageIT extends ServiceWithWebhooks {
   void onlyAnOperatorLearnsOfTheSettingForPrivateSubjects() {
     UUID message = sentMessage(null, "message", "Your code");
     open("");
-    browser.shows("#row-" + message, "Private message");
+    browser.click("#row-" + message + " a");
+    browser.shows("#order-title", "Private message");
     assertThat(browser.isVisible("#subjects-hint")).isFalse();
 
     browser.run("document.body.dataset.role = 'OPERATOR'");
