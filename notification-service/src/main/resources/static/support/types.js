@@ -32,6 +32,7 @@
  * @property {string} situation
  * @property {string} label
  * @property {boolean} needsAttention
+ * @property {boolean} [handled]
  * @property {boolean} mayHaveArrived
  * @property {string} summary
  * @property {string | null} until
@@ -71,6 +72,7 @@
  * @property {string} situation
  * @property {string} label
  * @property {boolean} needsAttention
+ * @property {boolean} [handled]
  */
 
 /** @typedef {{id: number, canBeHandled?: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */

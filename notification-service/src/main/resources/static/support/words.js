@@ -12,14 +12,14 @@ const MINOR_UNITS = {
   0: 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF', 3: 'BHD IQD JOD KWD LYD OMR TND', 4: 'CLF UYW',
 };
 
-/** @typedef {Pick<Email, 'label' | 'situation' | 'needsAttention'>} Status */
+/** @typedef {Pick<Email, 'label' | 'situation' | 'needsAttention' | 'handled'>} Status */
 
 /** @param {Status} email */
 export const toneOf = ({ situation, needsAttention }) => TONES[situation] ?? (needsAttention ? 'bad' : 'plain');
 
 /** @param {Status} email */
 export function badge(email) {
-  const made = element('span', 'badge', email.label);
+  const made = element('span', 'badge', email.handled ? 'Handled' : email.label);
   made.dataset.tone = toneOf(email);
   return made;
 }

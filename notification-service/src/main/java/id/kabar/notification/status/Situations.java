@@ -17,7 +17,8 @@ import org.springframework.stereotype.Component;
 public class Situations {
 
   /** The fields of the same name in an email's history. */
-  public record Current(EmailState state, Situation situation, NextActor nextActor) {}
+  public record Current(
+      EmailState state, Situation situation, NextActor nextActor, boolean handled) {}
 
   private final HistoryQueries queries;
   private final EmailStatuses statuses;
@@ -33,7 +34,12 @@ public class Situations {
         .collect(
             toMap(
                 each -> requireNonNull(each.id()),
-                each -> new Current(each.progress().state(), each.situation(), each.nextActor()),
+                each ->
+                    new Current(
+                        each.progress().state(),
+                        each.situation(),
+                        each.nextActor(),
+                        each.discardedRejection().isPresent()),
                 (first, _) -> first));
   }
 

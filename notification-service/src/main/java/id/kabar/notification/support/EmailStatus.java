@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param redirected whether it is a resend to a one-off address
  * @param waitsFor null if nothing more is going to happen
  * @param label the situation in a few plain words
+ * @param handled whether a person discarded it after the provider had rejected or bounced it
  * @param mayHaveArrived whether the provider may have accepted it, although none of its attempts is
  *     recorded as sent
  * @param summary one plain sentence
@@ -73,6 +74,7 @@ record EmailStatus(
     String label,
     NextActor nextActor,
     boolean needsAttention,
+    boolean handled,
     boolean mayHaveArrived,
     String summary,
     @Nullable Instant until,
@@ -119,6 +121,7 @@ record EmailStatus(
         Labels.of(situation),
         email.nextActor(),
         email.nextActor() == NextActor.PERSON,
+        email.discardedRejection().isPresent(),
         email.mayHaveArrived(),
         advice.summary(),
         now.until() == null || now.until().isBefore(email.readAt()) ? null : now.until(),

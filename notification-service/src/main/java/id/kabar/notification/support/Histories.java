@@ -109,7 +109,7 @@ class Histories {
         statuses.facts(activity, records, attachments).stream()
             .map(email -> EmailStatus.of(email, origins, summaries, subjects))
             .toList();
-    List<Step> steps = Timeline.of(order, activity, records, origins);
+    List<Step> steps = Timeline.of(order, activity, records, origins, emails);
     List<Wait> waits = waits(order, emails, records);
     String verdict =
         activity.rejectedReports().stream()

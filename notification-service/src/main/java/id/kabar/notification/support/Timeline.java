@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,11 @@ final class Timeline {
    * unavailable.
    */
   static List<Step> of(
-      @Nullable Order order, OrderActivity activity, OrderRecords records, EmailOrigins origins) {
+      @Nullable Order order,
+      OrderActivity activity,
+      OrderRecords records,
+      EmailOrigins origins,
+      List<EmailStatus> emails) {
     var timeline = new Timeline(origins);
     if (order != null) {
       timeline.steps.addAll(OrderSteps.of(order, activity));
@@ -53,7 +58,7 @@ final class Timeline {
     records.attempts().forEach(timeline::attempt);
     records.reports().forEach(report -> timeline.report(report, records));
     records.deadLetters().forEach(deadLetter -> timeline.deadLetter(deadLetter, records));
-    records.actions().forEach(action -> timeline.action(action, records));
+    records.actions().forEach(action -> timeline.action(action, records, emails));
     return timeline.steps.stream().sorted(Comparator.comparing(Step::at)).toList();
   }
 
@@ -307,7 +312,7 @@ final class Timeline {
     return records.email(email).map(StoredEmail::sentAt).filter(at::isBefore).orElse(at);
   }
 
-  private void action(OrderRecords.Action action, OrderRecords records) {
+  private void action(OrderRecords.Action action, OrderRecords records, List<EmailStatus> emails) {
     String by = action.operator();
     String reason = suffix(": ", action.reason());
     if (action.action().equals("ARRIVED")) {
@@ -328,10 +333,13 @@ final class Timeline {
     // A resend discards what it replaces in the same transaction, and has a step of its own.
     boolean byResend =
         records.emails().stream().anyMatch(each -> action.at().equals(each.resentAt()));
+    boolean handled =
+        emails.stream().anyMatch(it -> it.handled() && Objects.equals(it.id(), action.eventId()));
+    String closedBy = handled ? "Marked as handled by " : "Discarded by ";
     String plain =
         action.action().equals("REDRIVE")
             ? "Retried automatically"
-            : (discard ? "Discarded by " : "Sent again by ") + by;
+            : (discard ? closedBy : "Sent again by ") + by;
     add(
         action.at(),
         "OPERATED",

@@ -118,6 +118,23 @@ class OrderPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void handledEmailIsNotCalledDiscarded() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    report("g" + event, "bounced", messageOf(event));
+    open("#/orders/" + order, "agent");
+
+    browser.click("#emails .handled");
+    browser.click("#act-do");
+
+    browser.shows("#emails .badge", "Handled");
+    assertThat(browser.text("#emails")).doesNotContain("Discarded");
+    assertThat(get("/orders/" + order).at("/emails/0/label").asString()).isEqualTo("Discarded");
+    browser.click("#back");
+    browser.shows("#row-" + event, "Handled");
+  }
+
+  @Test
   void retypingTheAddressThatFailedSendsNothing() {
     UUID order = paidOrder(event);
     awaitSent(event);

@@ -6,6 +6,7 @@ import static org.mockito.Mockito.mock;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.status.OrderRecords;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,7 +31,9 @@ class OrderStepsTest {
    """,
                 OrderActivity.class);
 
-    assertThat(Timeline.of(order, activity, mock(OrderRecords.class), mock(EmailOrigins.class)))
+    assertThat(
+            Timeline.of(
+                order, activity, mock(OrderRecords.class), mock(EmailOrigins.class), List.of()))
         .map(step -> step.at() + " " + step.plain())
         .containsExactly(
             "2026-12-01T00:00:00Z Order placed",

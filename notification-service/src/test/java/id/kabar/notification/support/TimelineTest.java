@@ -50,7 +50,8 @@ class TimelineTest {
   }
 
   private Stream<String> plainSteps() {
-    return Timeline.of(null, OrderActivity.NONE, records, mock(EmailOrigins.class)).stream()
+    return Timeline.of(null, OrderActivity.NONE, records, mock(EmailOrigins.class), List.of())
+        .stream()
         .map(Step::plain);
   }
 }

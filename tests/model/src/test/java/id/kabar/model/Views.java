@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Views {
 
   private static final List<String> SHARED =
-      List.of("state", "situation", "label", "needsAttention", "nextActor");
+      List.of("state", "situation", "label", "needsAttention", "nextActor", "handled");
 
   private static final List<String> ROUTINE =
       List.of("ADDRESS_UNKNOWN", "BOUNCED", "SUPPRESSED", "MAILBOX_FULL");

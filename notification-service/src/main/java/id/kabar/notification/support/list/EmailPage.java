@@ -35,6 +35,7 @@ public record EmailPage(
    * @param message whether the shop has written it
    * @param subject of a message, if the caller may see it
    * @param recipient masked; null if it was erased or is not known
+   * @param handled whether a person discarded it after the provider had rejected or bounced it
    * @param copy whether it is the shop's copy
    */
   public record ListedEmail(
@@ -54,6 +55,7 @@ public record EmailPage(
       String label,
       NextActor nextActor,
       boolean needsAttention,
+      boolean handled,
       boolean copy,
       boolean ccOrBcc,
       boolean resend) {}

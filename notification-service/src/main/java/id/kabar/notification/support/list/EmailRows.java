@@ -150,6 +150,7 @@ public class EmailRows {
         Labels.of(selected.situation()),
         selected.nextActor(),
         selected.nextActor() == NextActor.PERSON,
+        selected.handled(),
         copy,
         !copy && request != null && Boolean.TRUE.equals(request.ccOrBcc()),
         dispatch.resend());

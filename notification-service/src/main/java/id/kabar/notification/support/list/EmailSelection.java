@@ -28,7 +28,12 @@ class EmailSelection {
   /** Bounds the work of a request whose candidates turn out not to match. */
   private static final int MAX_BATCHES = 5;
 
-  record Selected(Candidate email, EmailState state, Situation situation, NextActor nextActor) {}
+  record Selected(
+      Candidate email,
+      EmailState state,
+      Situation situation,
+      NextActor nextActor,
+      boolean handled) {}
 
   /**
    * The emails of a page.
@@ -80,7 +85,13 @@ class EmailSelection {
     for (Candidate email : batch) {
       Situations.Current current = stored.get(email.eventId());
       if (current != null) {
-        emails.add(new Selected(email, current.state(), current.situation(), current.nextActor()));
+        emails.add(
+            new Selected(
+                email,
+                current.state(),
+                current.situation(),
+                current.nextActor(),
+                current.handled()));
       } else if (email.expectedState() != null) { // otherwise it has just been pruned
         emails.add(notReceived(email, email.expectedState()));
       }
@@ -92,12 +103,12 @@ class EmailSelection {
     if (email.orderHasUnreadable()
         && situations.isUnreadable(
             email.orderId(), email.eventId(), requireNonNull(email.type()))) {
-      return new Selected(email, state, Situation.FAILED, NextActor.PERSON);
+      return new Selected(email, state, Situation.FAILED, NextActor.PERSON, false);
     }
     return switch (state) {
-      case PRUNED -> new Selected(email, state, Situation.PRUNED, NextActor.NOBODY);
-      case DISCARDED -> new Selected(email, state, Situation.DISCARDED, NextActor.NOBODY);
-      default -> new Selected(email, state, Situation.WAITING, NextActor.KABAR);
+      case PRUNED -> new Selected(email, state, Situation.PRUNED, NextActor.NOBODY, false);
+      case DISCARDED -> new Selected(email, state, Situation.DISCARDED, NextActor.NOBODY, false);
+      default -> new Selected(email, state, Situation.WAITING, NextActor.KABAR, false);
     };
   }
 
