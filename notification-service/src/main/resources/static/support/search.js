@@ -33,12 +33,13 @@ function exactMatch({ matches, rejectedReports }, text) {
 }
 
 /** @param {Match} match */
-function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest }, remark = '') {
+function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest, mostUrgent }, remark = '') {
   const title = key ? emailTitle({ ...latest, kind, key }) : `Order ${orderNumber ?? id}`;
   const facts = [latest?.ccOrBcc && 'Cc or Bcc', latest?.resend ? `Sent again to ${latest.recipient ?? 'its recipient'}` : latest?.recipient ?? recipient,
-    key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`,
-    matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key', remark];
-  return entry(link(title, orderUrl(id, latest?.id)), element('div', 'soft', facts.filter(Boolean).join(' · ')), latest?.at ?? at, latest);
+    mostUrgent && emailTitle(mostUrgent) + (mostUrgent.copy ? ' (shop’s copy)' : ''), key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`,
+    !key && mostUrgent === null && 'No email recorded', matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key', remark];
+  const email = latest ?? mostUrgent;
+  return entry(link(title, orderUrl(id, email?.id)), element('div', 'soft', facts.filter(Boolean).join(' · ')), latest?.at ?? at, email);
 }
 
 /**
@@ -52,7 +53,7 @@ function outcomeOf({ matches, rejectedReports, more, otherDomains, partialAddres
     return `${beginning} have the same name at another domain: a typing mistake, or another person. Check with the customer.`;
   }
   if (more) return `The first ${plural(matches.length, 'result')}. Type more to narrow the search.`;
-  const open = rejectedReports.length + matches.filter(match => match.latest?.needsAttention).length;
+  const open = rejectedReports.length + matches.filter(match => (match.latest ?? match.mostUrgent)?.needsAttention).length;
   if (matches.length > 0) return plural(matches.length + rejectedReports.length, 'result') + (open > 0 ? `, ${open} needing attention` : '');
   if (rejection) return rejection;
   return `Nothing matches “${text}”. Try the beginning of the order number, or ${partialAddresses ? 'the first three or more characters of the' : 'the whole'} address.`;

@@ -80,7 +80,7 @@ export const attachmentsOf = attachments => attachments.length === 0 ? ''
  * @param {HTMLElement} title
  * @param {HTMLElement} facts
  * @param {string} at
- * @param {Status} [status]
+ * @param {Status | null} [status]
  */
 export function entry(title, facts, at, status) {
   const item = element('li', '', element('div', 'about', title, facts), status ? badge(status) : '', shortTime(at));

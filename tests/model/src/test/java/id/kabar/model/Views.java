@@ -62,6 +62,7 @@ final class Views {
         world.notificationService.get("/dead-letters?state=OPEN&limit=500").required("letters");
     values(opened, "orderId").forEach(order -> checkPage(order, emails, deadLetters));
     opened.stream().filter(each -> each.hasNonNull("key")).forEach(this::checkSearch);
+    values(opened, "orderId").forEach(order -> checkMostUrgent(order, emails));
     checkChart(emails);
     checkPending(emails);
     requireSame(
@@ -162,6 +163,22 @@ final class Views {
         requireSame("a search for " + email, sharedFields(found), sharedFields(email));
       }
     }
+  }
+
+  private void checkMostUrgent(String order, List<JsonNode> emails) {
+    JsonNode match = world.notificationService.get("/search?q=" + order).at("/matches/0");
+    if (match.isMissingNode() || match.hasNonNull("key")) {
+      return; // a standalone email, or an order that a restore has lost
+    }
+    List<JsonNode> own =
+        emails.stream().filter(each -> each.required("orderId").asString().equals(order)).toList();
+    requireSame(
+        "a search for the order " + order,
+        match.at("/mostUrgent/nextActor").asString(""),
+        Stream.of("PERSON", "KABAR", "NOBODY")
+            .filter(values(own, "nextActor").toList()::contains)
+            .findFirst()
+            .orElseThrow());
   }
 
   private boolean alertHolds() {

@@ -34,6 +34,7 @@ class Candidates {
   private static final String CANDIDATES = SqlFile.read(Candidates.class, "candidates.sql");
 
   private static final String LATEST = SqlFile.read(Candidates.class, "latest-emails.sql");
+  private static final String OF_ORDERS = SqlFile.read(Candidates.class, "emails-of-orders.sql");
   private static final String COUNT_DAY = SqlFile.read(Candidates.class, "count-day.sql");
   private static final String UNREADABLE =
       "select from dead_letter where email_received_at is null and state = 'OPEN' limit 1";
@@ -110,6 +111,13 @@ class Candidates {
             "times", emails.stream().map(each -> each.at().toString()).toArray(String[]::new),
             "type", EventTypes.REQUESTED,
             "retention", settings.ledger().retention().toString()),
+        new DataClassRowMapper<>(Candidate.class));
+  }
+
+  List<Candidate> ofOrders(List<UUID> orders) {
+    return statements.query(
+        OF_ORDERS,
+        Map.of("orders", orders.toArray(UUID[]::new)),
         new DataClassRowMapper<>(Candidate.class));
   }
 

@@ -2,8 +2,11 @@ package id.kabar.notification.support.list;
 
 import static java.util.stream.Collectors.toMap;
 
+import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.support.list.EmailPage.ListedEmail;
+import id.kabar.notification.support.list.EmailSelection.Selected;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -11,7 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Describes the requested emails that a search has found as the list of recent emails does. */
+/** Describes the emails that a search has found as the list of recent emails does. */
 @Component
 public class FoundRows {
 
@@ -22,6 +25,9 @@ public class FoundRows {
       return orderId == null ? id : orderId;
     }
   }
+
+  private static final List<NextActor> BY_URGENCY =
+      List.of(NextActor.PERSON, NextActor.KABAR, NextActor.NOBODY);
 
   private final Candidates candidates;
   private final EmailSelection selection;
@@ -43,5 +49,18 @@ public class FoundRows {
     return IntStream.range(0, emails.size())
         .boxed()
         .collect(toMap(i -> emails.get(i).id(), listed::get, (first, _) -> first));
+  }
+
+  /** Returns, by the id of each order that has emails, the latest of its most urgent ones. */
+  Map<UUID, ListedEmail> mostUrgentOf(List<UUID> orders, boolean subjects) {
+    if (orders.isEmpty()) {
+      return Map.of();
+    }
+    Map<UUID, Selected> urgent =
+        selection.withStates(candidates.ofOrders(orders)).stream()
+            .sorted(Comparator.comparing(it -> BY_URGENCY.indexOf(it.nextActor())))
+            .collect(toMap(it -> it.email().orderId(), it -> it, (first, _) -> first));
+    return rows.of(List.copyOf(urgent.values()), subjects).emails().stream()
+        .collect(toMap(ListedEmail::orderId, it -> it));
   }
 }

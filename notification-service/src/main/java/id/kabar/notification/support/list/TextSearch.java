@@ -55,6 +55,7 @@ class TextSearch {
    * @param matchedBy ID, ORDER_NUMBER, ADDRESS, REFERENCE, KEY or TRACKING_NUMBER
    * @param exact false if only the beginning matches
    * @param latest of an email: its row in the list, or that of its latest resend
+   * @param mostUrgent of an order: an email that needs a person, or else waits, or else the latest
    */
   record SearchMatch(
       UUID id,
@@ -66,9 +67,13 @@ class TextSearch {
       Instant at,
       String matchedBy,
       boolean exact,
-      @Nullable ListedEmail latest) {
+      @Nullable ListedEmail latest,
+      @Nullable ListedEmail mostUrgent) {
 
-    static SearchMatch of(OrderDirectory.Match match, @Nullable ListedEmail latest) {
+    static SearchMatch of(
+        OrderDirectory.Match match,
+        @Nullable ListedEmail latest,
+        @Nullable ListedEmail mostUrgent) {
       return new SearchMatch(
           match.id(),
           match.orderNumber(),
@@ -79,7 +84,8 @@ class TextSearch {
           match.createdAt(),
           match.matchedBy(),
           match.exact(),
-          latest);
+          latest,
+          mostUrgent);
     }
   }
 
@@ -119,8 +125,11 @@ class TextSearch {
                     new Found(it.id(), requireNonNull(it.eventId()), it.orderId(), it.createdAt()))
             .toList();
     var latest = rows.of(emails, subjects);
+    List<UUID> orderIds =
+        matches.stream().filter(it -> it.key() == null).map(OrderDirectory.Match::id).toList();
+    var urgent = rows.mostUrgentOf(orderIds, subjects);
     return matches.stream()
-        .map(it -> SearchMatch.of(it, latest.get(it.id())))
+        .map(it -> SearchMatch.of(it, latest.get(it.id()), urgent.get(it.id())))
         .sorted(
             Comparator.comparing((SearchMatch it) -> !it.exact())
                 .thenComparing(it -> it.latest() != null && it.latest().ccOrBcc()))

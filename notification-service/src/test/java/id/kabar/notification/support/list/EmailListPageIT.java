@@ -220,6 +220,29 @@ class EmailListPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void foundOrderShowsItsFailedEmailInsteadOfALaterOne() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    jdbc.sql(
+            """
+            insert into processed_event (event_id, order_id, type, state, attempts, sent_at, provider_message_id)
+            values (gen_random_uuid(), ?, 'id.kabar.OrderShipped.v1', 'SENT', 1, now(), 'shipped')
+            """)
+        .param(order)
+        .update();
+    open("");
+    browser.find("#query").sendKeys("INV/" + order);
+    browser.shows("#matches", "Shipment\nSent");
+
+    report("b" + event, "bounced", messageOf(event));
+    awaitDeadLetter(event, "OPEN BOUNCED");
+    browser.open(browser.url());
+
+    browser.shows("#matches .attention", "Receipt\nAddress does not exist");
+    assertThat(browser.text("#search-status")).startsWith("1 result, 1 needing attention");
+  }
+
+  @Test
   void searchForAReferenceShowsWhichMessageNeedsAPerson() throws IOException {
     String subject = "Your <b>Toko Kopi</b> order has been received!";
     sentMessage("282", "wc-new_order", "[Toko Kopi]: You've got a new order: #282");
