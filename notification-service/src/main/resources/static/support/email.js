@@ -29,8 +29,8 @@ function buttons(order, email) {
   if (!email.id) return [];
   const addressAtFault = email.situation === 'WAITING' || (email.needsAttention && !['FAILED', 'MAILBOX_FULL'].includes(email.situation));
   const actions = email.actions.flatMap(action => action === 'CORRECT_ADDRESS' && !addressAtFault ? SEND_TO_ADDRESS : ACTIONS[action] ?? []);
-  // An email that is fine invites no action, and only the provider's log can decide an unknown outcome.
-  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && actions[0];
+  // An email that is fine invites no action, only the provider's log can decide an unknown outcome, and Handled is final.
+  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && actions[0] !== ACTIONS.MARK_HANDLED && actions[0];
   if (email.state !== 'ERASED' && !email.copyOf && !email.secret && !email.private) actions.push({ name: 'preview', label: 'Preview', run: preview });
   if (email.state === 'WAITING') actions.push({ name: 'discard', label: 'Discard', run: discard, permission: 'may-operate' });
   return actions.map(action => {

@@ -32,6 +32,9 @@ let awaited = false;
 /** The rejected reports that are shown, as JSON; null until the filter's first page has loaded. @type {string | null} */
 let shownReports = null;
 
+/** An unchanged report keeps its entry, which may show an address. @type {Map<string, HTMLElement>} */
+let reportItems = new Map();
+
 /** @param {string[]} kinds */
 function offerKinds(kinds) {
   const offered = [...kind.options].map(option => option.value);
@@ -42,6 +45,7 @@ function offerKinds(kinds) {
 export function openRecent(wanted) {
   if (listUrl(wanted) !== listUrl(filter)) {
     shownReports = null;
+    reportItems.clear();
     byId('recent').setAttribute('aria-busy', 'true');
   }
   if (wanted.after !== filter.after) byId('list-title').focus();
@@ -106,7 +110,9 @@ function showPage({ emails, next, note, rejectedReports = [] }) {
   byId('list-note').textContent = note ?? '';
   byId('reports').hidden = !rejectedReports?.length;
   if (shownReports !== JSON.stringify(rejectedReports)) {
-    byId('report-list').replaceChildren(...(rejectedReports ?? []).map(report => rejectedReport(report, () => byId('list-title').focus())));
+    reportItems = new Map((rejectedReports ?? []).map(report =>
+        [report.id + report.at, reportItems.get(report.id + report.at) ?? rejectedReport(report, () => byId('list-title').focus())]));
+    byId('report-list').replaceChildren(...reportItems.values());
   }
   shownReports = JSON.stringify(rejectedReports);
   byId('show-new').hidden = true;

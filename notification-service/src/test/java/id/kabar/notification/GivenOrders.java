@@ -64,6 +64,8 @@ public final class GivenOrders {
     server.start();
     server.stubFor(get(anyUrl()).atPriority(10).willReturn(okJson("{}").withStatus(404)));
     server.stubFor(post("/rejected-reports/8/handled").willReturn(okJson("{}")));
+    server.stubFor(
+        get("/rejected-reports/8/recipient").willReturn(okJson("{\"to\":\"<b>ani@gmail\"}")));
     EMPTY_LISTS.forEach(
         (path, body) ->
             server.stubFor(get(urlPathMatching(path)).atPriority(9).willReturn(okJson(body))));

@@ -65,6 +65,7 @@ class OperatorSecurity {
           get("/emails/attention"),
           get("/emails/daily"),
           get("/search"),
+          get("/rejected-reports/*/recipient"),
           get("/orders"),
           get("/orders/*"),
           get("/orders/*/emails/*/preview"),

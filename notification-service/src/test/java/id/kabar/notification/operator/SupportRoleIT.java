@@ -40,4 +40,24 @@ class SupportRoleIT extends RunningService {
     assertThat(support.call(method, path.replace("ID", ORDERS.paid().toString()), null).status())
         .isEqualTo(status);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "agent, secret, 8, 200, 1",
+    "operator, secret, 8, 200, 1",
+    "tamu, look, 8, 403, 0",
+    "agent, secret, 9, 503, 0"
+  })
+  void rejectedRecipientIsAuditedAndHiddenFromReaders(
+      String user, String password, int report, int status, long audited) {
+    String audits = "select count(*) from dead_letter_audit where operator = ? and action = 'SHOW'";
+    long before = one(Long.class, audits, user);
+    var caller =
+        anonymous()
+            .with("Authorization", "Basic " + HttpHeaders.encodeBasicAuth(user, password, UTF_8));
+
+    assertThat(caller.call("GET", "/rejected-reports/" + report + "/recipient", null).status())
+        .isEqualTo(status);
+    assertThat(one(Long.class, audits, user) - before).isEqualTo(audited);
+  }
 }

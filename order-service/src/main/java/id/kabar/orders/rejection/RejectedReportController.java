@@ -6,6 +6,7 @@ import id.kabar.orders.api.PlainText;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.api.ValidBody;
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.recovery.RowKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -14,6 +15,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.NotNull;
 import java.security.Principal;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +45,8 @@ class RejectedReportController {
       @Schema(description = "Who has handled it, for the log") @NotNull @PlainText(max = 100)
           String requestedBy) {}
 
+  record RejectedRecipient(@Schema(description = "As the shop wrote it") @Nullable String to) {}
+
   private final RejectedReports reports;
   private final FailedRows rows;
 
@@ -64,6 +68,23 @@ class RejectedReportController {
         reports.count(),
         orderNumber == null ? reports.newest() : reports.ofNumber(TypedText.trimmed(orderNumber)),
         reports.countWrongRecipients());
+  }
+
+  @Tag(name = "orders")
+  @Operation(
+      summary = "Get the recipient of a rejected email whose recipient is its only error",
+      description = "For notification-service. Reads its latest failed row in the shop's outbox.")
+  @ApiResponse(responseCode = "200", description = "The recipient; null without such a row")
+  @GetMapping("/{id}/recipient")
+  RejectedRecipient getRejectedRecipient(@PathVariable long id) {
+    return new RejectedRecipient(
+        reports.rowsOf(id).stream()
+            .max(Comparator.comparingLong(RowKey::id))
+            .flatMap(rows::read)
+            .map(Report::to)
+            .map(EmailAddress::value)
+            .filter(to -> reports.isWrongRecipient(id, to))
+            .orElse(null));
   }
 
   @Tag(name = "operators")

@@ -206,6 +206,10 @@ final class RejectedReportSql {
   static final String NEEDS_OPERATOR =
       "select exists (select from rejected_report where id = :id and not wrong_recipient)";
 
+  static final String IS_WRONG_RECIPIENT =
+      "select count(*) > 0 from rejected_report where id = :id and wrong_recipient and "
+          + HAS_MAILBOX;
+
   static final String DISMISS = "delete from rejected_report where id = :id returning *";
 
   /** A dispute or a failed correction withholds emails for as long as its row is failed. */

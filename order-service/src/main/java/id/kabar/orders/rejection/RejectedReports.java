@@ -252,6 +252,15 @@ public class RejectedReports {
     return jdbc.sql(RejectedReportSql.COUNT_WRONG_RECIPIENTS).query(WrongRecipients.class).single();
   }
 
+  /** False once the address is erased, even if the shop's table still has it. */
+  boolean isWrongRecipient(long id, String typed) {
+    return jdbc.sql(RejectedReportSql.IS_WRONG_RECIPIENT)
+        .param("id", id)
+        .param("mailbox", Report.mailboxOf(typed))
+        .query(Boolean.class)
+        .single();
+  }
+
   boolean needsOperator(long id) {
     return jdbc.sql(RejectedReportSql.NEEDS_OPERATOR).param("id", id).query(Boolean.class).single();
   }

@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowOutcomeSql;
 import id.kabar.orders.rejection.FailedRows;
+import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.connection.SpareConnection;
+import id.kabar.orders.shopoutbox.erasure.ErasableRows;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import jakarta.annotation.PreDestroy;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -237,6 +240,19 @@ public class ShopOutbox implements FailedRows {
     }
   }
 
+  @Override
+  public Optional<Report> read(RowKey key) {
+    if (!isEnabled()) {
+      return Optional.empty();
+    }
+    return withConnection(
+            shop ->
+                new ErasableRows(shop, reports.maxPayloadBytes())
+                    .withPayload(key.id(), (row, _) -> row))
+        .filter(row -> row.createdAt() == key.createdMs() && row.status().equals("failed"))
+        .map(ErasableRows.Stored::report);
+  }
+
   private Optional<RowKey> keyOfFailedRow(long id) {
     return inTransaction(
         (shop, _) ->
@@ -253,12 +269,16 @@ public class ShopOutbox implements FailedRows {
   }
 
   <T> T inTransaction(BiFunction<ShopConnection, Long, T> work) {
+    return withConnection(shop -> shop.inTransaction(now -> work.apply(shop, now)));
+  }
+
+  private <T> T withConnection(Function<ShopConnection, T> work) {
     if (!isEnabled()) {
       throw new Unavailable("No shop's outbox is configured. Set orders.shop-outbox.url.");
     }
     awaitConnection();
     try {
-      return spare.use(shop -> shop.inTransaction(now -> work.apply(shop, now)));
+      return spare.use(work);
     } catch (DataAccessException failure) {
       throw new Unavailable(Fault.of(failure).toString());
     } finally {

@@ -231,6 +231,7 @@ class ApiAccessIT {
                 shop.get("/shop-outbox", ani),
                 shop.get("/search?q=INV", ani),
                 shop.get("/search/recipients?ids=" + paidLater, ani),
+                shop.get("/rejected-reports/1/recipient", ani),
                 shop.get("/rejected-reports", ani)))
         .extracting(Shop.Response::status)
         .containsOnly(403);

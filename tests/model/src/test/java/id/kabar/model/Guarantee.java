@@ -16,6 +16,8 @@ enum Guarantee {
   RIGHT_SENDER,
   NO_EMAIL_AFTER_ERASURE,
   ERASED_DATA_IS_GONE,
+  /** Support sees only the {@code to} of a mistyped email's row, and Kabar keeps no copy. */
+  REJECTED_RECIPIENT_STAYS_IN_SHOP,
   NO_EMAIL_AFTER_EXPIRY,
   SECRET_IS_KEPT,
   MESSAGE_ARRIVES_AS_WRITTEN,

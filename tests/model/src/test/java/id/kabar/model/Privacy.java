@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Checks that emails reach only the right person, and that an erasure is complete. */
 final class Privacy {
@@ -49,6 +50,36 @@ final class Privacy {
       }
     }
     return report.customer.addresses().subList(replaced, corrections.size() + 1);
+  }
+
+  void checkRejectedRecipient(JsonNode report) {
+    String key = report.path("reference").asString("").replaceFirst("^[^/]*/", "");
+    List<String> inRow =
+        key.startsWith(Support.MISTYPED)
+            ? world
+                .shopDatabase
+                .jdbc()
+                .sql(
+                    "select distinct cast(payload as json) ->> 'to' from kabar_outbox where status = 'failed' and strpos(payload, ?) > 0")
+                .param(key)
+                .query(String.class)
+                .list()
+            : List.of();
+    JsonNode shown =
+        world.notificationService.get("/rejected-reports/" + report.required("id") + "/recipient");
+    Guarantee.REJECTED_RECIPIENT_STAYS_IN_SHOP.require(
+        shown
+            .valueStream()
+            .filter(it -> !it.isNull())
+            .map(JsonNode::asString)
+            .toList()
+            .equals(inRow),
+        () -> report + " shows " + shown + " instead of " + inRow);
+    Guarantee.REJECTED_RECIPIENT_STAYS_IN_SHOP.require(
+        inRow.isEmpty()
+            || Stream.of(world.orders, world.notifications)
+                .allMatch(each -> each.tablesWith(inRow).isEmpty()),
+        () -> "Kabar has stored " + inRow);
   }
 
   /** Limit: a former address returns with a row or a failing event that still carries it. */

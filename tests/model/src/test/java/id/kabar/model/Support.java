@@ -192,6 +192,7 @@ final class Support {
   void markReportsHandled() {
     for (JsonNode report :
         world.notificationService.get("/emails?attention=true").required("rejectedReports")) {
+      guarantees.privacy.checkRejectedRecipient(report);
       Reply reply =
           world.notificationService.post(
               "/rejected-reports/" + report.required("id") + "/handled", Map.of());

@@ -294,7 +294,7 @@ class EmailListPageIT extends ServiceWithWebhooks {
 
     browser.shows("#emails .summary", "correct a wrong one in the shop");
     browser.assertAccessible("private-phone");
-    browser.click("#emails .main.handled");
+    browser.click("#emails .handled:not(.main)");
     browser.shows("#act-text", "no later correction");
     browser.click("#act-cancel");
     browser.click("#emails .send-again:not(.main)");
@@ -313,6 +313,9 @@ class EmailListPageIT extends ServiceWithWebhooks {
 
     browser.shows("#matches .attention", "Customer invoice · 283");
     browser.shows("#matches .attention", "Correct the address in the shop");
+    assertThat(browser.isVisible("#matches .main")).isFalse();
+    browser.click("#matches .show-address");
+    browser.shows("#matches .attention", "To <b>ani@gmail");
     browser.assertAccessible("rejected-phone");
 
     browser.click("#matches .handled");

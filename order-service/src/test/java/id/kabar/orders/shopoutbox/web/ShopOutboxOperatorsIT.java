@@ -97,6 +97,7 @@ class ShopOutboxOperatorsIT {
     JsonNode report = rejected().get(0);
     assertThat(report.required("wrongRecipient").asBoolean()).isEqualTo(routine);
     assertThat(wrongRecipients("rows") - before).isEqualTo(routine ? failed.size() : 0);
+    assertThat(recipientOf(report).json().hasNonNull("to")).isEqualTo(routine);
 
     Response response =
         shop.post(
@@ -106,6 +107,51 @@ class ShopOutboxOperatorsIT {
     assertThat(TABLE.texts("select id from kabar_outbox order by id"))
         .isEqualTo(routine ? List.of() : failed);
     assertThat(rejected()).hasSize(routine ? 0 : 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "delete from kabar_outbox",
+        "update kabar_outbox set payload = null",
+        "update kabar_outbox set created_at = created_at + interval '1 s'", // another row with its
+                                                                            // id
+        "update kabar_outbox set payload = replace(payload, 'Wati', 'budi')"
+      })
+  void wrongRecipientIsShownOnlyWhileItsOwnRowHasIt(String change) {
+    failedRow("email", emailTo("Wati@gmail"));
+    JsonNode report = rejected().get(0);
+    assertThat(recipientOf(report).body()).isEqualTo("{\"to\":\"Wati@gmail\"}");
+
+    TABLE.execute(change);
+
+    assertThat(recipientOf(report).body()).isEqualTo("{\"to\":null}");
+  }
+
+  @Test
+  void erasedRecipientIsNotShownEvenIfTheShopRestoresItsRow() {
+    String address = number + "@example.com";
+    String payload = emailTo("Wati <" + address);
+    failedRow("email", payload);
+    JsonNode report = rejected().get(0);
+    assertThat(recipientOf(report).text("to")).endsWith(address);
+
+    shop.post("/erasures", "{\"address\": \"" + address + "\"}", Shop.operator());
+    TABLE.execute(
+        "update kabar_outbox set status = 'failed', payload = '"
+            + payload
+            + "' where type = 'email'");
+
+    assertThat(recipientOf(report).body()).isEqualTo("{\"to\":null}");
+  }
+
+  private String emailTo(String to) {
+    return "{\"kind\": \"note\", \"key\": \"%s\", \"orderNumber\": \"%s\", \"to\": \"%s\"}"
+        .formatted(number, number, to);
+  }
+
+  private Response recipientOf(JsonNode report) {
+    return shop.get("/rejected-reports/" + report.get("id") + "/recipient");
   }
 
   private int wrongRecipients(String count) {
@@ -326,7 +372,9 @@ class ShopOutboxOperatorsIT {
     TABLE.execute("alter table kabar_outbox rename to elsewhere");
     try {
       assertThat(backlog().get("problem").asString()).contains("kabar_outbox");
-      assertThat(List.of(act(row + "/retry", ""), dismissRejectedReport()))
+      assertThat(
+              List.of(
+                  act(row + "/retry", ""), dismissRejectedReport(), recipientOf(rejected().get(0))))
           .allSatisfy(
               response -> {
                 assertThat(response.status()).isEqualTo(503);
