@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RowPosition(@Nullable Long id, long createdMs) {
 
-  /** The first position that neither of two rows follows. */
+  /** The higher id and the later time of the two positions. */
   public RowPosition orLater(RowPosition other) {
     return new RowPosition(
         Math.max(requireNonNull(id), requireNonNull(other.id)),

@@ -35,7 +35,7 @@ public record RelatedRow(
 
   @Override
   public boolean isReaddressed() {
-    return failedWith.isPresent() && !failedWith.equals(AddressHash.of(payload.get()));
+    return failedWith.isPresent() && !hasFailedAddress();
   }
 
   @Override

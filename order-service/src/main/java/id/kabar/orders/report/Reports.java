@@ -199,6 +199,7 @@ public class Reports {
         read.erasedAddresses().stream().flatMap(it -> ErasedAddress.parse(it).stream()).toList();
     List<InvalidField> warnings = new ArrayList<>(read.warnings());
     Report report = Report.ofRow(type.name(), body);
+    // One transaction has the use case's change and the event that it appends to Kabar's outbox.
     return transaction.execute(
         _ -> {
           jdbc.sql(LIMIT_LOCK_WAIT).update();
@@ -217,7 +218,7 @@ public class Reports {
           }
           erased.forEach(address -> keepMatching(report, address));
           rejected.resolve(report, result.created(), row.key());
-          keepRejected(related); // an older correction has resolved the report that they share
+          keepRejected(related); // resolve may have closed a newer failed correction's report
           warnings.addAll(Warnings.of(result));
           return new Outcome.Accepted(
               warnings.stream().map(InvalidField::sentence).toList(), Warnings.isErased(result));

@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * Decides whether a row's correction wins over the order's latest one. The later position in the
  * shop's outbox wins. A row that was edited to another address wins from any position, because the
- * edit is the newest report.
+ * edit is the newest report, unless a request or a postponement has since cleared the hash of its
+ * failed address.
  *
  * <p>SQL's {@code is_later} compares the positions: a higher id or a later time suffices, because a
  * restore reuses ids and a clock can be set back. Each of two rows can thus be later than the
@@ -61,12 +62,15 @@ public record CorrectionRank(CorrectionRow row, boolean appliedBefore, boolean o
     return Optional.of(new RowPosition(row.position().id(), afterBoth.createdMs()));
   }
 
-  /** A recovery ranks rows by their ids, so a win by an edit needs a row of Kabar's own. */
+  /**
+   * A recovery cannot see that a row was edited, so Kabar writes such a win to the shop's outbox as
+   * a change row.
+   */
   boolean needsChangeRow() {
     return (outranked || overtakesHigherIds()) && !row.recovered();
   }
 
   private boolean overtakesHigherIds() {
-    return requireNonNull(row.position().id()) != row.key().id();
+    return requireNonNull(row.position().id()) > row.key().id();
   }
 }

@@ -25,8 +25,8 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Pays and places orders, with a transactional outbox: each public method is one transaction, so a
- * change and its event are committed together or not at all (K-2).
+ * Pays and places orders, with a transactional outbox: each public method runs in one transaction,
+ * its own or the caller's, so a change and its event are committed together or not at all (K-2).
  *
  * <p>A rejection precedes any change and does not roll back: under an Idempotency-Key, the
  * surrounding transaction stores it as the response.
@@ -92,7 +92,10 @@ public class OrderPayments {
     return later;
   }
 
-  /** A customer who was told that no payment is due learns that the paid order is cancelled. */
+  /**
+   * If a later cancellation has overtaken the payment, the order stays cancelled. A customer who
+   * was told that no payment is due learns that the paid order is cancelled.
+   */
   private void cancelAgain(Order order, Cancellation later, Origin origin) {
     boolean silent = events.idOf(order, OrderCancelled.class) == null;
     events.saveAndAppendToOutbox(

@@ -39,7 +39,7 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
   /** One large payload is in memory at a time, however many jobs run. */
   private static final ReentrantLock LARGE = new ReentrantLock(true);
 
-  public record Stored(long id, long createdAt, long dueAt, String status, Report report) {
+  public record Stored(long id, long createdAt, long doneAt, String status, Report report) {
 
     boolean isDone() {
       return status.equals("done");

@@ -45,7 +45,7 @@ record RowChanges(ErasableRows rows, Reports reports, AtomicInteger count, Set<O
                             Types.VARCHAR)
                         .param(
                             "due",
-                            row.isDone() ? row.dueAt() : status.equals("done") ? now : AT_ONCE)
+                            row.isDone() ? row.doneAt() : status.equals("done") ? now : AT_ONCE)
                         .update()));
   }
 

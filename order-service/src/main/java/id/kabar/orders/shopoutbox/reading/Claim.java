@@ -47,7 +47,7 @@ final class Claim {
    */
   record Batch(List<Sequence> sequences, boolean backlog, boolean smallRows) {
 
-    /** The {@link Row#sequence} of each. */
+    /** Each sequence's order number, or the id of a row without an order. */
     Set<Object> orders() {
       return sequences.stream().map(it -> it.rows().getFirst().sequence()).collect(toSet());
     }
@@ -60,7 +60,7 @@ final class Claim {
           .toList();
     }
 
-    /** Each sequence up to its first row without a committed mark. */
+    /** Each sequence up to its first row that is not yet taken. */
     List<Sequence> taken() {
       return sequences.stream().map(Sequence::taken).filter(it -> !it.rows().isEmpty()).toList();
     }

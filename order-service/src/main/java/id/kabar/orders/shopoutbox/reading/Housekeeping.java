@@ -62,7 +62,10 @@ class Housekeeping {
     }
   }
 
-  /** Returns whether more may have expired. Throws only for a fault that also stops the reading. */
+  /**
+   * Returns whether more may have expired. Throws {@link KabarUnavailable}, or a fault that needs a
+   * new connection.
+   */
   boolean prune(ShopConnection shop) {
     try {
       lostRows.confirm(shop);

@@ -13,11 +13,14 @@ class KabarOutage {
 
   private boolean logged;
 
-  /** A null message ends the outage. */
   void record(@Nullable String message) {
-    if (message != null && !logged) {
+    if (!logged) {
       log.warn("Rows of the shop's outbox wait for Kabar's database: {}", message);
     }
-    logged = message != null;
+    logged = true;
+  }
+
+  void end() {
+    logged = false;
   }
 }

@@ -26,7 +26,7 @@ final class OpenCorrections {
   /** The {@link Row#sequence} of each waiting one, so that not every batch loads all payloads. */
   private final Map<OpenCorrection, Object> sequences = new HashMap<>();
 
-  /** Has at least the corrections of the given sequences, by order number. */
+  /** Returns the unfinished corrections of at least these orders, by order number. */
   Map<String, List<RelatedRow>> of(Set<Object> wanted, ShopConnection shop, WaitingRows rows) {
     List<OpenCorrection> open = read(shop);
     sequences.keySet().retainAll(Set.copyOf(open));

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Checks that the shop's outbox can be used, and that no row has failed or is late. */
 @Component
-record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, ReaderLoop reader)
+record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, ReaderLoop loop)
     implements Diagnostic {
 
   @Override
@@ -32,7 +32,7 @@ record ShopOutboxDiagnostic(ShopOutboxSettings settings, ShopOutbox outbox, Read
     List<Finding> findings = new ArrayList<>();
     List<Finding> access = new ArrayList<>();
     probe(access)
-        .or(reader::fault)
+        .or(loop::fault)
         .ifPresent(fault -> findings.add(Finding.error(fault.cause(), fault.fix())));
     ShopOutbox.Backlog backlog = outbox.backlog();
     if (backlog.problem() != null && findings.isEmpty()) {

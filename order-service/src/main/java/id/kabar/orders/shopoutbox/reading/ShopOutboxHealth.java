@@ -10,13 +10,13 @@ import org.springframework.stereotype.Component;
  * is {@code DOWN}: the API works without the shop's database.
  */
 @Component("shopOutboxHealthIndicator")
-record ShopOutboxHealth(ShopOutboxSettings settings, ReaderLoop reader) implements HealthIndicator {
+record ShopOutboxHealth(ShopOutboxSettings settings, ReaderLoop loop) implements HealthIndicator {
 
   @Override
   public Health health() {
     return Health.status(
             settings.isEnabled()
-                ? reader.fault().map(fault -> fault.kind().name()).orElse("UP")
+                ? loop.fault().map(fault -> fault.kind().name()).orElse("UP")
                 : "OFF")
         .build();
   }

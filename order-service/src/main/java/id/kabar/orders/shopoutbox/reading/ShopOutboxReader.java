@@ -23,8 +23,12 @@ import org.springframework.stereotype.Component;
  *   <li>No row is lost, because it is marked done only after Kabar has committed its report. If a
  *       restore loses that commit, {@link LostRows} reopens the row.
  *   <li>No row takes effect twice. It stays locked until it is marked, so other instances skip it.
- *       A crash in between repeats it, and {@link Reports} then finds its order or email recorded.
+ *       A crash in between repeats it, but each use case detects a duplicate, as {@code
+ *       OrderPayments.placeAndPay} does for a paid order.
  * </ul>
+ *
+ * <p>{@link Reports} commits each report with its event. {@code CorrectionRank} decides between two
+ * corrections of an address.
  */
 @Component
 class ShopOutboxReader {
@@ -79,8 +83,14 @@ class ShopOutboxReader {
   private Poll runBatch(ShopConnection shop, WaitingRows rows) {
     try {
       lostRows.recover(shop, unmarkable);
-      List<Long> due = shop.inTransaction(now -> take(find(shop, now), rows));
-      if (due.isEmpty()) {
+      boolean anyDue =
+          shop.inTransaction(
+              now -> {
+                List<Long> due = find(shop, now);
+                take(due, rows);
+                return !due.isEmpty();
+              });
+      if (!anyDue) {
         return Poll.IDLE;
       }
       return shop.inTransaction(
@@ -107,11 +117,10 @@ class ShopOutboxReader {
     return due;
   }
 
-  /** Marks the rows as {@link Taken}, which must commit before they are applied. Returns them. */
-  private List<Long> take(List<Long> ids, WaitingRows rows) {
+  /** This mark commits first, so a row that is not {@link Taken} cannot have been mailed. */
+  private void take(List<Long> ids, WaitingRows rows) {
     List<Long> markable = ids.stream().filter(id -> !unmarkable.contains(id)).toList();
     unmarkable.addAll(rows.take(markable, new Taken(recovery.now(), false)));
-    return ids;
   }
 
   private Claim.Batch lock(ShopConnection shop, WaitingRows rows, long now) {
@@ -120,7 +129,7 @@ class ShopOutboxReader {
     if (batch.backlog() || lostRows.isRecovering()) {
       clock.fellBehind();
     }
-    // These were inserted meanwhile, or follow another instance's rows. The next batch has them.
+    // The claim may lock more rows than were taken. The next batch applies those.
     take(batch.untaken(), rows);
     return batch;
   }
@@ -135,10 +144,12 @@ class ShopOutboxReader {
   private Poll mark(BatchRun.Applied applied, WaitingRows rows) {
     lostRows.recordDone(applied.marks(), clock.now());
     unmarkable.addAll(rows.mark(applied.marks(), keepsPayloads));
+    if (applied.outage() == null) {
+      outage.end();
+      return Poll.APPLIED;
+    }
     outage.record(applied.outage());
-    return applied.outage() != null && applied.marks().stream().noneMatch(Mark::isFinal)
-        ? Poll.KABAR_UNAVAILABLE
-        : Poll.APPLIED;
+    return applied.marks().stream().anyMatch(Mark::isFinal) ? Poll.APPLIED : Poll.KABAR_UNAVAILABLE;
   }
 
   /** Keeps the time without polls from counting toward the rows' maximum wait. */

@@ -23,26 +23,21 @@ public record Mark(
   /** The {@code error} of a row that an erasure has blanked. */
   public static final String ERASED = "erased";
 
-  /** The {@code waited_ms} of a done row that a recovery may apply again. */
-  private static final long RECOVERABLE = 1;
+  /** The {@code waited_ms} of a done row that a recovery looks up in {@code applied_row}. */
+  private static final long RECORDED = 1;
 
-  private static final long NOT_RECOVERABLE = 0;
+  private static final long NOT_RECORDED = 0;
 
   private static final int TEXT_LENGTH = 4000;
 
   public static Mark done(Row row, List<String> warnings, long now) {
     return new Mark(
-        row,
-        "done",
-        null,
-        warnings.isEmpty() ? null : String.join("\n", warnings),
-        now,
-        RECOVERABLE);
+        row, "done", null, warnings.isEmpty() ? null : String.join("\n", warnings), now, RECORDED);
   }
 
   /** Done, without a payload from which a recovery could bring the person's data back. */
   public static Mark erased(Row row, List<String> warnings, long now) {
-    return new Mark(row, "done", ERASED, String.join("\n", warnings), now, NOT_RECOVERABLE);
+    return new Mark(row, "done", ERASED, String.join("\n", warnings), now, NOT_RECORDED);
   }
 
   public static Mark failed(Row row, String error) {

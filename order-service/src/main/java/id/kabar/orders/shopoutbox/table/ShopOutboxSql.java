@@ -10,8 +10,8 @@ import id.kabar.orders.recovery.RowOutcomeSql;
  * <p>Rows are locked and written by primary key only. InnoDB would otherwise keep locks on entries
  * of the secondary index whose rows it skipped, and replicas would deadlock.
  *
- * <p>The table belongs to the shop, so Kabar cannot add columns, and two of them have several
- * meanings. {@link Row} decodes them, and {@link Mark} encodes them.
+ * <p>Only the shop can add columns, so {@code due_ms} and {@code waited_ms} have several meanings.
+ * {@link Row} decodes them, and {@link Mark} encodes them.
  *
  * <pre>
  * row          due_ms                waited_ms
@@ -19,7 +19,7 @@ import id.kabar.orders.recovery.RowOutcomeSql;
  * recovering   -1                    0
  * postponed    the next attempt      the wait so far
  * failed       0                     an AddressHash, which is 0 or negative
- * done         when it became done   1 if recoverable; 0 if erased, or marked by 0.3.0
+ * done         when it became done   1 if recorded; 0 if erased, or marked by 0.3.0
  * </pre>
  */
 public final class ShopOutboxSql {
