@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.GivenRows;
 import id.kabar.orders.report.Reports;
 import java.time.Duration;
@@ -202,7 +203,7 @@ class RejectedReportsIT {
     shop.post("/erasures", "{\"address\": \"" + other + "\"}", Shop.operator());
     assertThat(reports.disputesOf(number)).containsExactly(Optional.empty());
 
-    rows.dismiss(row);
+    rows.dismiss(RowKey.parse(row));
     assertThat(reports.disputesOf(number)).isEmpty();
   }
 
