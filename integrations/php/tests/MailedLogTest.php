@@ -63,9 +63,21 @@ final class MailedLogTest extends LaravelCase
         $this->assertSame([1, 2], [$this->reports, count($this->rows())]);
     }
 
-    public function testWarningThatIsMailedLaterIsMailedOnce(): void
+    public function testWarningAboutASlowEmailIsMailedOnce(): void
     {
-        config(['mail.mailers.kabar.labels' => fn () => throw new RuntimeException()]);
+        config(['mail.mailers.kabar.labels' => function (): never {
+            Example::advanceTimers(60);
+            throw new RuntimeException('Timeout');
+        }]);
+
+        $this->send();
+
+        $this->assertSame(1, $this->reports);
+    }
+
+    public function testWarningThatIsMailedLaterIsMailedOnceEvenIfItsDetailsVary(): void
+    {
+        config(['mail.mailers.kabar.labels' => fn (): array => ["order-$this->reports" => 'receipt']]);
         Event::forget(MessageLogged::class);
         Event::listen(MessageLogged::class, fn (): int => ++$this->reports);
 
