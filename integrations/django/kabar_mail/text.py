@@ -2,7 +2,7 @@
 
 import email.policy
 import re
-from email.utils import parseaddr
+from email.utils import getaddresses, parseaddr
 from typing import Any
 
 from django.conf import settings
@@ -17,6 +17,8 @@ def headers_of(message: EmailMessage) -> dict[str, str]:
 def mailbox(value: object) -> tuple[str, str]:
     """Returns the display name and the address. Kabar reports an address that is invalid."""
     name, address = parseaddr(to_text(value))
+    if len(getaddresses([to_text(value)])) > 1:  # older Pythons return the first, even if it is the display name
+        name = address = ""
     if "@" not in address and (named := re.fullmatch(r"([^<>\r\n]*)<([^<>]+)>", to_text(value).strip())):
         name, address = named[1].strip(), named[2]  # a name that lacks its quotes, such as Ani [VIP]
     return to_text(email.policy.default.header_factory("Comments", name)), address or to_text(value)

@@ -113,7 +113,7 @@ class BackendTest(OutboxCase):
         self.assertEqual((kind["kind"], kind["brand"], address["to"]), ("Order Receipt", "toko-sari", two))
 
     def test_malformed_display_name_costs_no_email(self) -> None:
-        for name in ("Ani [VIP]", self.to, 'Ani 5"'):
+        for name in ("Ani [VIP]", "other@shop.example", 'Ani 5"'):
             self.email(to=[f"{name} <{self.to}>"]).send()
 
         self.assertEqual([row["to"] for row in self.rows()], [self.to] * 3)
