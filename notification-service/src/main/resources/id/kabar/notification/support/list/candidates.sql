@@ -69,7 +69,8 @@ with in_ledger as (
                when :state = 'EXPIRED' then expired_at is not null
                when :state = 'DISCARDED' then
                    (state = 'DISCARDED' and cause <> 'BOUNCED' and expired_at is null)
-                   or (state = 'RESOLVED' and cause = 'NOT_SENT_BY_PROVIDER')
+                   or (state <> 'OPEN' and exists (
+                       select from delivery_report where event_id = d.event_id and kind = 'FAILED' offset 0))
                when :state = 'PRUNED' then state <> 'OPEN' and email_received_at < now() - cast(:retention as interval)
                else not exists (
                    select from processed_event
