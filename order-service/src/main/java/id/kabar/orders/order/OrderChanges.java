@@ -119,6 +119,10 @@ public final class OrderChanges {
         || !followsCancellations(revision);
   }
 
+  public boolean precedesPayment(@Nullable Long revision) {
+    return revision != null && exceeds(paymentRank(), revision);
+  }
+
   @Nullable Long paymentRank() {
     return of(ChangeType.PAID).findFirst().map(OrderChange::rank).orElse(null);
   }

@@ -202,6 +202,14 @@ class OrderChangesIT {
   }
 
   @Test
+  void cancellationFromBeforeThePaymentHasAWarningAlsoIfThePaidOrderIsCancelled() {
+    reportAll("pay:10@3 cancel@4");
+
+    assertThat(report("cancel@2").text("warnings/0/field")).isEqualTo("revision");
+    assertThat(report("cancel@4").text("warnings/0/field")).isEmpty();
+  }
+
+  @Test
   void onlyARevisionThatChangesSomethingIsInTheHistory() {
     reportAll("confirm:10@1 confirm:10@2 confirm:15@3 confirm:15@4");
     assertThat(report("confirm:15@4").text("warnings/0/field")).isEmpty();

@@ -56,7 +56,10 @@ public class OrderCancellations {
     Order order = visible.lock(selector);
     if (order.isCancelled()) {
       order.changes().noteCancellation(request.revision(), clock.instant());
-      return repeatedCancellation(order, report);
+      Recorded<Order> repeated = repeatedCancellation(order, report);
+      return order.changes().precedesPayment(request.revision())
+          ? repeated.outdated(order)
+          : repeated;
     }
     if (order.isOutdated(request)) {
       return outdated(order, request, report);
