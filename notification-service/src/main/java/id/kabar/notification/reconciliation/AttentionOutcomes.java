@@ -3,6 +3,7 @@ package id.kabar.notification.reconciliation;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;
@@ -42,6 +43,7 @@ class AttentionOutcomes {
 
   private final QueueStatements statements;
   private final LockedBatch locked;
+  private final LedgerCheckpoints checkpoints;
   private final OrderServiceClient orders;
   private final DeadLetterRules rules;
   private final FinishedEmails finished;
@@ -51,11 +53,13 @@ class AttentionOutcomes {
   AttentionOutcomes(
       QueueStatements statements,
       TransactionTemplate transaction,
+      LedgerCheckpoints checkpoints,
       OrderServiceClient orders,
       DeadLetterRules rules,
       FinishedEmails finished) {
     this.statements = statements;
     this.locked = new LockedBatch(transaction, statements, REQUEUE);
+    this.checkpoints = checkpoints;
     this.orders = orders;
     this.rules = rules;
     this.finished = finished;
@@ -90,8 +94,9 @@ class AttentionOutcomes {
 
   /** The batch stays locked during the request, so no instance overtakes it with a later one. */
   private boolean postBatch(List<UUID> events) {
+    var parameters = Map.of("limit", BATCH, "seen", checkpoints.requiredPosition());
     List<Attention> batch =
-        statements.query(TAKE, Map.of("limit", BATCH), new DataClassRowMapper<>(Attention.class));
+        statements.query(TAKE, parameters, new DataClassRowMapper<>(Attention.class));
     if (!batch.isEmpty()) {
       batch.forEach(each -> events.add(each.eventId()));
       orders.post(Map.of("attention", batch), Duration.ofSeconds(3), "/email-outcomes/attention");

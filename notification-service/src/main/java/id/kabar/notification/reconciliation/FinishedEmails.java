@@ -2,6 +2,7 @@ package id.kabar.notification.reconciliation;
 
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;
@@ -35,13 +36,18 @@ class FinishedEmails {
 
   private final QueueStatements statements;
   private final LockedBatch locked;
+  private final LedgerCheckpoints checkpoints;
   private final OrderServiceClient orders;
   private volatile boolean failing;
 
   FinishedEmails(
-      QueueStatements statements, TransactionTemplate transaction, OrderServiceClient orders) {
+      QueueStatements statements,
+      TransactionTemplate transaction,
+      LedgerCheckpoints checkpoints,
+      OrderServiceClient orders) {
     this.statements = statements;
     this.locked = new LockedBatch(transaction, statements, REQUEUE);
+    this.checkpoints = checkpoints;
     this.orders = orders;
   }
 
@@ -64,8 +70,9 @@ class FinishedEmails {
 
   /** The batch stays locked during the request, so no instance overtakes it with a later one. */
   private boolean postBatch(List<UUID> events) {
+    var parameters = Map.of("limit", BATCH, "seen", checkpoints.requiredPosition());
     List<Outcome> batch =
-        statements.query(TAKE, Map.of("limit", BATCH), new DataClassRowMapper<>(Outcome.class));
+        statements.query(TAKE, parameters, new DataClassRowMapper<>(Outcome.class));
     List<Outcome> known = batch.stream().filter(each -> each.outcome() != null).toList();
     if (!known.isEmpty() && orders.isConfigured()) {
       known.forEach(each -> events.add(each.eventId()));

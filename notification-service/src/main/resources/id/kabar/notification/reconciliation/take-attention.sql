@@ -3,7 +3,9 @@
 with due as materialized (
     select event_id, reason
     from attention_outcome
-    where post_at <= now() and (select verified and wanted_at is null from ledger_state, outcome_recovery)
+    where post_at <= now()
+      and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' and wanted_at is null
+           from ledger_checkpoint, outcome_recovery)
     order by post_at
     limit :limit
     for update skip locked

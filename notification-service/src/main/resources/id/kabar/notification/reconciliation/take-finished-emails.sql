@@ -3,7 +3,8 @@
 with finished as (
     delete from finished_email
     where id = any(array(select id from finished_email order by id limit :limit))
-      and (select verified and wanted_at is null from ledger_state, outcome_recovery)
+      and (select ledger_status(server, position, :seen) <> 'UNVERIFIED' and wanted_at is null
+           from ledger_checkpoint, outcome_recovery)
     returning event_id
 )
 select original as event_id,

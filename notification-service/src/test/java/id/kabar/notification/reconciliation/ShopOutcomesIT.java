@@ -78,11 +78,12 @@ class ShopOutcomesIT {
         """);
     OrderServiceClient client = GivenClient.with(Map.of("orders.url", orders.baseUrl()));
     TransactionTemplate transaction = store.component(TransactionTemplate.class);
-    finished = new FinishedEmails(store.statements, transaction, client);
+    finished = new FinishedEmails(store.statements, transaction, store.checkpoints, client);
     attention =
         new AttentionOutcomes(
             store.statements,
             transaction,
+            store.checkpoints,
             client,
             store.component(DeadLetterRules.class),
             finished);
@@ -97,6 +98,7 @@ class ShopOutcomesIT {
     new FinishedEmails(
             store.statements,
             store.component(TransactionTemplate.class),
+            store.checkpoints,
             overtakenBy("delete from finished_email"))
         .post();
 
@@ -111,6 +113,7 @@ class ShopOutcomesIT {
     new AttentionOutcomes(
             store.statements,
             store.component(TransactionTemplate.class),
+            store.checkpoints,
             overtakenBy("delete from attention_outcome; delete from dead_letter"),
             store.component(DeadLetterRules.class),
             finished)
@@ -124,6 +127,23 @@ class ShopOutcomesIT {
                 assertThat(it.getBodyAsString())
                     .contains(id(email).toString())
                     .doesNotContain("REJECTED"));
+  }
+
+  @Test
+  void ledgerThatIsBehindASeenCheckpointPostsNothing() {
+    NewEmail rejected = receipt();
+    send(email);
+    store.enqueue(rejected);
+    store.deadLetter(store.claimOnly(rejected), Cause.REJECTED);
+    store.checkpoints.noteAdvanced(store.checkpoints.read().position() + 1);
+
+    var outcomes = posted();
+    var reasons = postedAttention();
+    store.run("update ledger_checkpoint set position = position + 1");
+
+    assertThat(outcomes).isEmpty();
+    assertThat(reasons).isEmpty();
+    assertThat(posted()).containsEntry(id(email), "sent");
   }
 
   @Test
