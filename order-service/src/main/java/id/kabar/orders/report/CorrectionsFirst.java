@@ -27,9 +27,11 @@ import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.RelatedRow.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -145,14 +147,14 @@ record CorrectionsFirst(
   }
 
   /**
-   * Applies the waiting corrections by id. {@code named} collects the addresses of the orders and
+   * Applies the waiting corrections. {@code named} collects the addresses of the orders and
    * payments before each one, since another customer among them disputes the number. An address
    * that an earlier correction has named is the same customer's, even if that correction has
    * failed.
    */
   private void applyWaiting(RowOrigin own, List<RelatedRow> related, List<EmailAddress> named) {
     Set<AddressHash> corrected = new HashSet<>();
-    for (RelatedRow row : related) {
+    for (RelatedRow row : oldestFirst(related)) {
       try {
         if (row.kind() != Kind.ORDER_OR_PAYMENT) {
           corrected.add(row.addressHash());
@@ -167,6 +169,19 @@ record CorrectionsFirst(
         // The row gets this error at its own turn. A correction stays unresolved.
       }
     }
+  }
+
+  /** By id, except that an edit follows the corrections that an earlier poll has postponed. */
+  private static List<RelatedRow> oldestFirst(List<RelatedRow> related) {
+    long lastPostponed =
+        related.stream()
+            .filter(it -> it.postponed() && it.kind() == Kind.WAITING_CORRECTION)
+            .mapToLong(RelatedRow::id)
+            .reduce(Long.MIN_VALUE, Math::max);
+    Predicate<RelatedRow> edited = it -> it.kind() == Kind.WAITING_CORRECTION && it.isReaddressed();
+    return related.stream()
+        .sorted(Comparator.comparing(it -> it.id() > lastPostponed || edited.test(it)))
+        .toList();
   }
 
   private static CorrectionRow placed(RelatedRow row, RowOrigin own, List<RelatedRow> related) {

@@ -15,7 +15,8 @@ public record RelatedRow(
     String orderNumber,
     Kind kind,
     Supplier<byte @Nullable []> payload,
-    AddressHash failedWith)
+    AddressHash failedWith,
+    boolean postponed)
     implements CorrectionRank.Unfinished {
 
   public enum Kind {

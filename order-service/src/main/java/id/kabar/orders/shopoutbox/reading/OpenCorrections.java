@@ -61,7 +61,8 @@ final class OpenCorrections {
                     Ascii.unescape(requireNonNull(it.orderNumber())),
                     Kind.FAILED_CORRECTION,
                     () -> null,
-                    it.failedWith()))
+                    it.failedWith(),
+                    false))
         .toList();
   }
 

@@ -107,6 +107,12 @@ public record Row(
     return orderNumber == null || payload == null
         ? Optional.empty()
         : Optional.of(
-            new RelatedRow(key(), Ascii.unescape(orderNumber), kind, payload, failedWith));
+            new RelatedRow(
+                key(),
+                Ascii.unescape(orderNumber),
+                kind,
+                payload,
+                failedWith,
+                schedule instanceof Schedule.Postponed));
   }
 }

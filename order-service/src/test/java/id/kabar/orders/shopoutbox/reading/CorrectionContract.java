@@ -187,6 +187,25 @@ interface CorrectionContract extends ShopOutboxSteps {
   }
 
   @Test
+  default void editedCorrectionWinsOverOneThatHasWaitedForTheOrder() {
+    insert("payment", "A", PAID.replace("100", "-1"));
+    insert("correction", "A", correctionTo("budi").replace("}", ", \"unknown\": 1}"));
+    insert("correction", "A", correctionTo("citra"));
+    assertThat(drain()).containsExactly("failed", "failed", "waiting");
+    api()
+        .sql()
+        .update(
+            "update latest_correction set applies_until = now() where order_number = ?",
+            prefix() + "A");
+
+    outbox().retry(1, json("A", PAID));
+    outbox().retry(2, json("A", correctionTo("dewi")));
+
+    assertThat(drain()).containsOnly("done");
+    assertThat(recipients("A")).containsExactly("dewi");
+  }
+
+  @Test
   default void retryOfAllRowsWaitsForTheLastFailedCorrectionAlsoAfterARestore() {
     insert("payment", "é", PAID.replace("100", "-1"));
     insert("correction", "é", correctionTo("citra"));
