@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.recovery.ChangeType;
 import id.kabar.orders.rejection.Report;
+import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
@@ -39,7 +40,8 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
   /** One large payload is in memory at a time, however many jobs run. */
   private static final ReentrantLock LARGE = new ReentrantLock(true);
 
-  public record Stored(long id, long createdAt, long doneAt, String status, Report report) {
+  public record Stored(
+      long id, long createdAt, long doneAt, String status, boolean disputed, Report report) {
 
     boolean isDone() {
       return status.equals("done");
@@ -186,6 +188,7 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
         row.getLong("created_ms"),
         row.getLong("due_ms"),
         row.getString("status").toLowerCase(Locale.ROOT),
+        AddressHash.decode(row.getLong("waited_ms")).equals(AddressHash.DISPUTED),
         Report.ofRow(
             type.equals(ChangeType.CORRECTION) ? "correction" : Reports.nameOf(type), payload));
   }

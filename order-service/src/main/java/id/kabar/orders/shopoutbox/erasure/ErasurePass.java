@@ -31,6 +31,7 @@ final class ErasurePass {
   private final Map<String, String> emailIds = new HashMap<>();
   private final Map<Stored, String> missingIds = new HashMap<>();
   private final List<Stored> ofErased = new ArrayList<>();
+  private final Map<Object, List<Stored>> unexplained = new HashMap<>();
   private final List<Stored> unfinishedOfOrders = new ArrayList<>(); // once for all erasures
   private final Set<String> mentionedOrders = new HashSet<>();
   private List<AddressErasure> erasures = List.of();
@@ -73,6 +74,7 @@ final class ErasurePass {
 
   private void begin() {
     ofErased.clear();
+    unexplained.clear();
     unfinishedOfOrders.clear();
     erasures = requests.stream().map(it -> new AddressErasure(it, changes, kabar)).toList();
   }
@@ -80,9 +82,7 @@ final class ErasurePass {
   private void inspect(Stored row, Payload payload) {
     String number = row.report().orderNumber();
     if (erasedOrders.contains(number) || erasedEmails.contains(row.email())) {
-      if (!isAnotherPersons(row, payload)) {
-        ofErased.add(row);
-      }
+      inspectErased(row, payload);
       return;
     }
     String ids = emailIds.get(row.email());
@@ -106,6 +106,18 @@ final class ErasurePass {
     applicable.forEach(it -> it.inspect(row, addresses, mentions.get(it)));
     if (number != null && !mentions.isEmpty()) {
       mentionedOrders.add(number);
+    }
+  }
+
+  /** If an order's first report has failed, only a later correction explains its other address. */
+  private void inspectErased(Stored row, Payload payload) {
+    if (row.isDone() && row.is("correction") && unexplained.containsKey(row.subject())) {
+      ofErased.addAll(unexplained.remove(row.subject()));
+    }
+    if (!isAnotherPersons(row, payload)) {
+      ofErased.add(row);
+    } else if (!row.disputed() && !row.is("email")) {
+      unexplained.computeIfAbsent(row.subject(), _ -> new ArrayList<>()).add(row);
     }
   }
 

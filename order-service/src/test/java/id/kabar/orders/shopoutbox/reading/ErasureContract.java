@@ -71,6 +71,21 @@ interface ErasureContract extends ShopOutboxSteps {
   }
 
   @Test
+  default void erasureCoversAFailedFirstReportThatWasCorrectedButNoDispute() {
+    insert("payment", "A", PAID.replace("ani", "typo").replace("100", "-1"));
+    insert("order", "A", PAID.replace("ani", "budi"));
+    insert("payment", "A", PAID);
+    insert("payment", "A", PAID.replace("ani", prefix() + "x"));
+    drain();
+    insert("correction", "A", correctionTo(prefix() + "x"));
+    drain();
+
+    erase(kabar(), false);
+
+    assertThat(column("payload")).containsExactly(null, null, json("A", PAID), null, null);
+  }
+
+  @Test
   default void erasureDoesNotRedirectACorrectionBackToTheAddress() {
     String correction = "{\"orderNumber\": \"#\", \"customerEmail\": \"ani@example.com\"}";
     insertDone("payment", "A", PAID.replace("ani", prefix() + "x"));
