@@ -113,7 +113,7 @@ final class Accounts {
         || world.relay.eventsOf(report.email).stream()
             .anyMatch(
                 id ->
-                    !(world.kafka.hasDropped(id) || notReadAgain.contains(id))
+                    (world.kafka.holds(id) && !notReadAgain.contains(id))
                         || ledger.hasRecordOf(id));
   }
 

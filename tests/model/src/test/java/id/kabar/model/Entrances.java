@@ -242,7 +242,10 @@ final class Entrances {
     return !waiting.isEmpty();
   }
 
-  /** Follows the documented order: corrections first, and an early row after its order. */
+  /**
+   * Follows the documented order: corrections first, from oldest to newest, and an early row after
+   * its order.
+   */
   private void readStatuses(Customer customer) {
     List<Report> rows =
         new ArrayList<>(
@@ -250,7 +253,8 @@ final class Entrances {
                 .filter(each -> each.state == State.WAITING_ROW)
                 .sorted(
                     Comparator.comparing((Report each) -> !each.is(Report.Type.CORRECTION))
-                        .thenComparingLong(each -> each.row))
+                        .thenComparingLong(
+                            each -> each.is(Report.Type.CORRECTION) ? each.position() : each.row))
                 .toList());
     while (!rows.isEmpty()) {
       Report next = rows.getFirst();

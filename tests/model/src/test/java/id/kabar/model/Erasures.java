@@ -108,7 +108,8 @@ final class Erasures {
   }
 
   void apply(Report erasure) {
-    boolean formerOnly = !erasure.is(ERASURE);
+    boolean formerOnly =
+        !erasure.is(ERASURE) || Boolean.TRUE.equals(erasure.body.get("formerOnly"));
     String address = formerOnly ? erasure.text("address") : addressOf(erasure.customer);
     List<Report> covered = new ArrayList<>(List.of(erasure));
     for (Customer other : shop.sharingAnAddressWith(erasure.customer)) {
@@ -142,8 +143,8 @@ final class Erasures {
       return Optional.empty();
     }
     boolean kept = formerOnly && other.has(CORRECTION) && !address.equals(addressOf(other));
-    return Optional.of(
-        other.add(kept ? ERASURE_OF_FORMER_ADDRESS : ERASURE, null, Map.of("address", address)));
+    var request = Map.of("address", address, "formerOnly", formerOnly); // repeated after a restore
+    return Optional.of(other.add(kept ? ERASURE_OF_FORMER_ADDRESS : ERASURE, null, request));
   }
 
   /** Kabar refuses to erase a former address of an order whose failed correction leaves it open. */

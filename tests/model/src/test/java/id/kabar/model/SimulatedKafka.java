@@ -92,6 +92,11 @@ public final class SimulatedKafka implements CheckpointCopy {
     checkpointAt = Instant.MIN;
   }
 
+  /** False also for an event that was lost before the relay published it. */
+  boolean holds(UUID event) {
+    return eventIds.contains(event) && !hasDropped(event);
+  }
+
   boolean hasDropped(UUID event) {
     return dropped.contains(event);
   }
