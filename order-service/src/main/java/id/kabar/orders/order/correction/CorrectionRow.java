@@ -1,6 +1,5 @@
 package id.kabar.orders.order.correction;
 
-
 import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.recovery.RowPosition;

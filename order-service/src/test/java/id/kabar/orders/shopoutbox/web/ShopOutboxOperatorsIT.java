@@ -115,7 +115,7 @@ class ShopOutboxOperatorsIT {
         "delete from kabar_outbox",
         "update kabar_outbox set payload = null",
         "update kabar_outbox set created_at = created_at + interval '1 s'", // another row with its
-                                                                            // id
+        // id
         "update kabar_outbox set payload = replace(payload, 'Wati', 'budi')"
       })
   void wrongRecipientIsShownOnlyWhileItsOwnRowHasIt(String change) {
