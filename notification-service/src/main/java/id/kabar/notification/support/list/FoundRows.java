@@ -58,7 +58,7 @@ public class FoundRows {
     }
     Map<UUID, Selected> urgent =
         selection.withStates(candidates.ofOrders(orders)).stream()
-            .sorted(Comparator.comparing(it -> BY_URGENCY.indexOf(it.nextActor())))
+            .sorted(Comparator.comparingInt(it -> BY_URGENCY.indexOf(it.nextActor())))
             .collect(toMap(it -> it.email().orderId(), it -> it, (first, _) -> first));
     return rows.of(List.copyOf(urgent.values()), subjects).emails().stream()
         .collect(toMap(ListedEmail::orderId, it -> it));

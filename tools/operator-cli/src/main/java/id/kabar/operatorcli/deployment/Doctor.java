@@ -1,6 +1,6 @@
 package id.kabar.operatorcli.deployment;
 
-import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingInt;
 import static java.util.function.Predicate.not;
 
 import id.kabar.operatorcli.output.Table;
@@ -92,7 +92,7 @@ public final class Doctor implements Callable<Integer> {
     List<Finding> flow = findings.stream().filter(Doctor::isFlow).toList();
     Terminal.title("%nAre emails flowing?%s", flow.isEmpty() ? " Not checked." : "");
     flow.forEach(Doctor::print);
-    var first = findings.stream().filter(it -> it.fix() != null).min(comparing(Doctor::rank));
+    var first = findings.stream().filter(it -> it.fix() != null).min(comparingInt(Doctor::rank));
     if (first.isPresent() && !isFlow(first.get())) {
       Terminal.title("Fix first (%s)", first.get().service());
       print(first.get());
