@@ -2,6 +2,7 @@ package id.kabar.orders.report;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.toMap;
 
 import id.kabar.orders.api.JsonBodies;
 import id.kabar.orders.api.Problem;
@@ -28,9 +29,8 @@ import id.kabar.orders.report.RelatedRow.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -92,11 +92,10 @@ record CorrectionsFirst(
     return recovery
         .lostChanges(ChangeType.CORRECTION, number)
         .filter(it -> number.equals(it.path("orderNumber").stringValue("")))
-        .flatMap(
-            it ->
-                Stream.concat(
-                    it.path(JsonBodies.ERASED_ADDRESSES).valueStream(),
-                    Stream.of(it.path("customerEmail"))))
+        .flatMap(it ->
+            Stream.concat(
+                it.path(JsonBodies.ERASED_ADDRESSES).valueStream(),
+                Stream.of(it.path("customerEmail"))))
         .map(it -> it.stringValue(""))
         .filter(it -> it.contains("@"))
         .map(EmailAddress::new)
@@ -153,12 +152,14 @@ record CorrectionsFirst(
    * failed.
    */
   private void applyWaiting(RowOrigin own, List<RelatedRow> related, List<EmailAddress> named) {
-    Set<AddressHash> corrected = new HashSet<>();
+    Map<AddressHash, Long> correctedIn =
+        related.stream()
+            .filter(it -> it.kind() != Kind.ORDER_OR_PAYMENT)
+            .collect(toMap(RelatedRow::addressHash, RelatedRow::id, Math::min));
     for (RelatedRow row : oldestFirst(related)) {
       try {
-        if (row.kind() != Kind.ORDER_OR_PAYMENT) {
-          corrected.add(row.addressHash());
-        } else if (!corrected.contains(row.addressHash())) {
+        if (row.kind() == Kind.ORDER_OR_PAYMENT
+            && row.id() < correctedIn.getOrDefault(row.addressHash(), Long.MAX_VALUE)) {
           named.add(read(row, PlaceOrder.class).customerEmail());
         }
         if (row.kind() == Kind.WAITING_CORRECTION) {
