@@ -31,7 +31,8 @@ final class ErasurePass {
   private final Map<String, String> emailIds = new HashMap<>();
   private final Map<Stored, String> missingIds = new HashMap<>();
   private final List<Stored> ofErased = new ArrayList<>();
-  private final Map<Object, List<Stored>> unexplained = new HashMap<>();
+  private final Map<Object, Stored> firstRows = new HashMap<>();
+  private final Set<Stored> correctedFirstRows = new HashSet<>();
   private final List<Stored> unfinishedOfOrders = new ArrayList<>(); // once for all erasures
   private final Set<String> mentionedOrders = new HashSet<>();
   private List<AddressErasure> erasures = List.of();
@@ -74,7 +75,8 @@ final class ErasurePass {
 
   private void begin() {
     ofErased.clear();
-    unexplained.clear();
+    firstRows.clear();
+    correctedFirstRows.clear();
     unfinishedOfOrders.clear();
     erasures = requests.stream().map(it -> new AddressErasure(it, changes, kabar)).toList();
   }
@@ -98,11 +100,10 @@ final class ErasurePass {
     }
     var addresses = new PayloadAddresses(payload);
     Map<AddressErasure, EmailAddress> mentions = new HashMap<>();
-    addresses.forEach(
-        address ->
-            applicable.stream()
-                .filter(it -> it.request().isFor(address))
-                .forEach(it -> mentions.putIfAbsent(it, address)));
+    addresses.forEach(address ->
+        applicable.stream()
+            .filter(it -> it.request().isFor(address))
+            .forEach(it -> mentions.putIfAbsent(it, address)));
     applicable.forEach(it -> it.inspect(row, addresses, mentions.get(it)));
     if (number != null && !mentions.isEmpty()) {
       mentionedOrders.add(number);
@@ -111,13 +112,16 @@ final class ErasurePass {
 
   /** If an order's first report has failed, only a later correction explains its other address. */
   private void inspectErased(Stored row, Payload payload) {
-    if (row.isDone() && row.is("correction") && unexplained.containsKey(row.subject())) {
-      ofErased.addAll(unexplained.remove(row.subject()));
-    }
+    Stored first = firstRows.computeIfAbsent(row.subject(), _ -> row);
     if (!isAnotherPersons(row, payload)) {
       ofErased.add(row);
-    } else if (!row.disputed() && !row.is("email")) {
-      unexplained.computeIfAbsent(row.subject(), _ -> new ArrayList<>()).add(row);
+    }
+    if (row.isDone()
+        && row.is("correction")
+        && first.is("order", "confirmation", "payment")
+        && !first.disputed()
+        && !ofErased.contains(first)) {
+      correctedFirstRows.add(first);
     }
   }
 
@@ -146,6 +150,8 @@ final class ErasurePass {
   private List<Request> erase() {
     missingIds.forEach(changes::addEmailIds);
     long missed = ofErased.stream().filter(row -> !changes.close(row)).count();
+    // They stay failed, so that a person notices if one was another customer's after all.
+    missed += correctedFirstRows.stream().filter(row -> !changes.blank(row, "failed")).count();
     List<Request> completed =
         erasures.stream()
             .filter(it -> it.erase(unfinishedOfOrders.stream().filter(row -> covers(it, row))))

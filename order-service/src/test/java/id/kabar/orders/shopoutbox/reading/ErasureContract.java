@@ -71,18 +71,19 @@ interface ErasureContract extends ShopOutboxSteps {
   }
 
   @Test
-  default void erasureCoversAFailedFirstReportThatWasCorrectedButNoDispute() {
+  default void erasureCoversAFailedFirstReportThatWasCorrectedButNoLaterOne() {
     insert("payment", "A", PAID.replace("ani", "typo").replace("100", "-1"));
     insert("order", "A", PAID.replace("ani", "budi"));
-    insert("payment", "A", PAID);
-    insert("payment", "A", PAID.replace("ani", prefix() + "x"));
+    String ofAnotherPerson = PAID.replace("100", "-1");
+    insert("payment", "A", ofAnotherPerson);
     drain();
     insert("correction", "A", correctionTo(prefix() + "x"));
     drain();
 
     erase(kabar(), false);
 
-    assertThat(column("payload")).containsExactly(null, null, json("A", PAID), null, null);
+    assertThat(column("payload")).containsExactly(null, null, json("A", ofAnotherPerson), null);
+    assertThat(column("status")).containsExactly("failed", "done", "failed", "done");
   }
 
   @Test
@@ -179,12 +180,11 @@ interface ErasureContract extends ShopOutboxSteps {
     erase(kabar().as("nobody"), false);
     var doneRowMayBeErased = new CompletableFuture<Boolean>();
     closing(() -> doneRowMayBeErased.complete(true));
-    beforeEachDismissal(
-        id -> {
-          if (id == 1) {
-            doneRowMayBeErased.join();
-          }
-        });
+    beforeEachDismissal(id -> {
+      if (id == 1) {
+        doneRowMayBeErased.join();
+      }
+    });
 
     reader().start();
 
