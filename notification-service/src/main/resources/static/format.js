@@ -30,10 +30,10 @@ export const causeName = cause => CAUSES[cause] ?? capitalized(inWords(cause));
  */
 export const plural = (count, thing) => `${count.toLocaleString()} ${thing}${count === 1 ? '' : 's'}`;
 
-/** @param {number} millis */
+/** Rounds down, as the server’s sentences do. @param {number} millis */
 export function duration(millis) {
-  if (millis < 60000) return `${Math.round(millis / 1000)} s`;
-  return millis < 7200000 ? `${Math.round(millis / 60000)} min` : `${Math.round(millis / 3600000)} h`;
+  if (millis < 60000) return `${Math.floor(millis / 1000)} s`;
+  return millis < 7200000 ? `${Math.floor(millis / 60000)} min` : `${Math.floor(millis / 3600000)} h`;
 }
 
 const dateTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });

@@ -32,8 +32,9 @@ function showArrivals(report) {
   if (!table || table.problem) showCount('table', undefined);
   else if (table.enabled) showWaiting('table', table.waiting, table.oldestWaitingSeconds * 1000);
   else showCount('table', 'Not used');
-  // Without Kafka, reconciliation can fail after it has counted. The flow has these causes only while the counts are current.
-  const current = table && (state === 'OK' || latestFlow.causes.some(({ code }) => code === 'OUTBOX_LATE' || code === 'EVENTS_UNREAD'));
+  // Without Kafka, reconciliation can fail after it has counted. The flow has this state or these causes only while the counts are current.
+  const counted = (state === 'FAILING' && latestFlow.state === 'FLOWING') || latestFlow.causes.some(({ code }) => code === 'OUTBOX_LATE' || code === 'EVENTS_UNREAD');
+  const current = table && (state === 'OK' || counted);
   showWaiting('outbox', current ? balance.unpublished : undefined);
   showWaiting('kafka', current ? balance.unread : undefined);
   showWarnings(report);

@@ -30,7 +30,7 @@ export function showCount(stage, count, unit = '') {
  * @param {number | undefined} count
  */
 export const showWaiting = (stage, count, oldestMillis = 0) =>
-    showCount(stage, count, count && oldestMillis >= 1000 ? `waiting, up to ${duration(oldestMillis)}` : 'waiting');
+    showCount(stage, count, count && oldestMillis >= 1000 ? `waiting, oldest ${duration(oldestMillis)}` : 'waiting');
 
 /** @param {string} text its commands are in backticks */
 const paragraph = text => element('p', '', ...text.split('`').map((part, index) => index % 2 ? element('code', '', part) : part));

@@ -95,18 +95,33 @@ class OverviewPageIT extends ServiceWithWebhooks {
         const responses = {
           '/flow': { state: 'DELAYED', causes: [{ code: 'OUTBOX_LATE', problem: 'Late', detail: '', fix: '' }] },
           '/reconciliation': { state: 'FAILING', balance: { unpublished: 7, unread: 2 }, shopOutbox: { problem: 'denied', waiting: 0 } },
-          '/provider': { waiting: 1, pending: { emails: 5, oldestMillis: 120000 } },
+          '/provider': { waiting: 1, pending: { emails: 5, oldestMillis: 110000 } },
           '/emails/attention': { emails: 3 },
         };
         window.fetch = async url => Response.json(responses[url.slice(origin.length)] ?? null);
         """);
 
     browser.shows("#stage-outbox", "7\nwaiting\nHeld up here");
-    browser.shows("#stage-inbox", "5\nwaiting, up to 2 min");
+    browser.shows("#stage-inbox", "5\nwaiting, oldest 1 min");
     assertThat(browser.all("#stages .count"))
         .map(WebElement::getText)
         .containsExactly("Unknown", "7", "2", "5", "Unknown", "3");
     assertThat(browser.text("#stages")).containsOnlyOnce("Held up here");
+  }
+
+  @Test
+  void countsTheOutboxBeforeAnOutageOfKafkaBecomesADelay() {
+    open("operator");
+    browser.run(
+        """
+        const responses = {
+          '/flow': { state: 'FLOWING', causes: [] },
+          '/reconciliation': { state: 'FAILING', balance: { unpublished: 7, unread: 0 }, shopOutbox: {} },
+        };
+        window.fetch = async url => Response.json(responses[url.slice(origin.length)] ?? null);
+        """);
+
+    browser.shows("#stage-outbox", "7\nwaiting");
   }
 
   @Test
