@@ -12,7 +12,12 @@ const ACTIONS = {
   DISCARD: 'discarded it', DISCARD_FILTER: 'discarded it', CANCEL: 'cancelled a replay', ARRIVED: 'confirmed that it arrived',
 };
 
+/** The server records it for Handled without a reason. */
+const DEFAULT_REASON = 'handled';
+
 let shown = null;
+
+export const stateOf = ({ state, handled }) => handled ? 'Handled' : STATES[state];
 
 export const titleOf = ({ orderId, orderNumber, kind, key, standalone, message }) => message || kind === 'message'
     ? emailTitle({ ...message, kind }) : (standalone ? key : orderNumber) ?? orderId;
@@ -38,7 +43,7 @@ export const openDetails = id => loadDetails(id, false).catch(showProblem);
 
 function summaryOf(letter) {
   return definitions([
-    ['State', element('span', 'state ' + letter.state, STATES[letter.state])],
+    ['State', element('span', 'state ' + letter.state, stateOf(letter))],
     ['Cause', `${causeName(letter.cause)}: ${letter.detail}`],
     ['Retry', retryOf(letter)],
     [letter.standalone || letter.message ? 'Email' : 'Order', orderLink(letter)],
@@ -52,12 +57,13 @@ function summaryOf(letter) {
     ['Replays', `${letter.replays} manual, ${letter.redrives} automatic`]]);
 }
 
-function historyOf({ attempts, history }) {
+function historyOf({ letter, attempts, history }) {
+  const actions = letter.handled ? { ...ACTIONS, DISCARD: 'marked it as handled', DISCARD_FILTER: 'marked it as handled' } : ACTIONS;
   const entries = [
     ...attempts.map(({ at, number, detail, outcomeUnknown }) => ({
       at, tone: 'bad', text: `Attempt ${number}: ${detail}` + (outcomeUnknown ? '. The provider may have accepted the email.' : '') })),
     ...history.map(({ at, operator, action, job, reason }) => ({
-      at, tone: 'act', text: `${operator} ${ACTIONS[action] ?? inWords(action)}` + (job ? ` (replay ${job})` : '') + (reason ? `: ${reason}` : '') }))];
+      at, tone: 'act', text: `${operator} ${actions[action] ?? inWords(action)}` + (job ? ` (replay ${job})` : '') + (reason && reason !== DEFAULT_REASON ? `: ${reason}` : '') }))];
   entries.sort((a, b) => new Date(a.at) - new Date(b.at));
   return element('ol', 'history', ...entries.map(entry => element('li', entry.tone, time(entry.at), entry.text)));
 }

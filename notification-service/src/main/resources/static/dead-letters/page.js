@@ -4,14 +4,14 @@ import { button, byId, element, notify, showProblem } from '../dom.js';
 import { CAUSES, UUID, causeName, formatTime, logClues, plural, time } from '../format.js';
 import { keepUpdated, refresh } from '../live.js';
 import { request } from '../session.js';
-import { STATES, isUnknown, openDetails, orderLink, retryOf, titleOf } from './details.js';
+import { STATES, isUnknown, openDetails, orderLink, retryOf, stateOf, titleOf } from './details.js';
 
 const PAGE = 50;
 
 // The filter
 
 const choices = byId('filter').elements;
-choices.state.append(...Object.entries(STATES).map(([state, name]) => new Option(name, state)), new Option('All', ''));
+choices.state.append(...Object.entries({ ...STATES, DISCARDED: 'Handled or discarded' }).map(([state, name]) => new Option(name, state)), new Option('All', ''));
 choices.cause.append(new Option('All', ''), ...Object.entries(CAUSES).map(([cause, name]) => new Option(name, cause)));
 
 function filter() {
@@ -127,7 +127,7 @@ function showLetters(letters, more) {
     item.querySelector('.customer').textContent = [letter.customer, letter.kind, letter.copy && 'shop’s copy', letter.message?.ccOrBcc && 'Cc or Bcc',
       letter.message ? letter.orderNumber : !letter.standalone && letter.key].filter(Boolean).join(' · ');
     item.querySelector('.retry').textContent = retryOf(letter);
-    item.querySelector('.state').textContent = STATES[letter.state];
+    item.querySelector('.state').textContent = stateOf(letter);
     item.querySelector('.state').className = 'state ' + letter.state;
     item.querySelector('.attempts').textContent = letter.attempts;
     item.querySelector('.replays').textContent = letter.replays + letter.redrives;

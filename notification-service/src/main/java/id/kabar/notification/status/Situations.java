@@ -43,6 +43,21 @@ public class Situations {
                 (first, _) -> first));
   }
 
+  /** Returns the discarded dead letters whose emails are {@link Current#handled}. */
+  public List<DeadLetter> handledAmong(List<DeadLetter> page) {
+    List<DeadLetter> discarded =
+        page.stream()
+            .filter(it -> it.state() == DeadLetter.State.DISCARDED && it.eventId() != null)
+            .toList();
+    if (discarded.isEmpty()) {
+      return discarded;
+    }
+    var emails = of(discarded.stream().map(it -> requireNonNull(it.eventId())).toList());
+    return discarded.stream()
+        .filter(it -> emails.get(it.eventId()) instanceof Current email && email.handled())
+        .toList();
+  }
+
   /** Whether an event that is not stored has arrived as a record that is invalid. */
   public boolean isUnreadable(UUID order, UUID event, String type) {
     return queries.of(order, List.of()).unreadable(event, type).anyMatch(DeadLetter::isUnresolved);

@@ -15,6 +15,7 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RequestedEmail;
 import id.kabar.notification.settings.Mailbox;
+import id.kabar.notification.status.Situations;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
 import id.kabar.notification.support.list.EmailRows;
@@ -45,30 +46,34 @@ public class DeadLetterSummaries {
   private final OrderService orders;
   private final Templates templates;
   private final EmailRows rows;
+  private final Situations situations;
 
   DeadLetterSummaries(
       DeadLetterQueries queries,
       EmailKinds kinds,
       OrderService orders,
       Templates templates,
-      EmailRows rows) {
+      EmailRows rows,
+      Situations situations) {
     this.queries = queries;
     this.kinds = kinds;
     this.orders = orders;
     this.templates = templates;
     this.rows = rows;
+    this.situations = situations;
   }
 
   /** What to search a mail server's log for; only for an unknown outcome of this event. */
   public @Nullable String messageId(DeadLetter deadLetter) {
-    return fromPayload(deadLetter).messageId();
+    return fromPayload(deadLetter, false).messageId();
   }
 
   List<DeadLetterSummary> of(List<DeadLetter> page, boolean subjects) {
     List<DeadLetterSummary> summaries = new ArrayList<>();
+    List<DeadLetter> handled = situations.handledAmong(page);
     int lookups = 0;
     for (DeadLetter deadLetter : page) {
-      DeadLetterSummary summary = fromPayload(deadLetter);
+      DeadLetterSummary summary = fromPayload(deadLetter, handled.contains(deadLetter));
       if (summary.customer() == null
           && deadLetter.eventId() != null
           && deadLetter.orderId() != null
@@ -131,6 +136,7 @@ public class DeadLetterSummaries {
           MaskedAddress.of(email.to()),
           known.messageId(),
           known.mayHaveArrived(),
+          known.handled(),
           null);
     }
     Order order = orders.order(aggregate);
@@ -144,10 +150,11 @@ public class DeadLetterSummaries {
         requested ? null : MaskedAddress.of(order.customerEmail()),
         known.messageId(),
         known.mayHaveArrived(),
+        known.handled(),
         null);
   }
 
-  private DeadLetterSummary fromPayload(DeadLetter deadLetter) {
+  private DeadLetterSummary fromPayload(DeadLetter deadLetter, boolean handled) {
     StoredEvent event = StoredEvent.of(queries.content(deadLetter.id()).payload());
     String address = event.text("customerEmail");
     boolean requested = event.uuid("emailId") != null;
@@ -168,6 +175,7 @@ public class DeadLetterSummaries {
             ? messageId(deadLetter, event.content(), kinds.brandOf(type, event))
             : null,
         mayHaveArrived,
+        handled,
         null);
   }
 

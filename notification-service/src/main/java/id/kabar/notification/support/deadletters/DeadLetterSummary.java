@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param messageId what to search a mail server's log for; only for an unknown outcome of this
  *     event
  * @param mayHaveArrived whether it is open and the provider may have accepted its email
+ * @param handled as in its email's history
  * @param message what names a message in the list of emails; null if that is not known
  */
 record DeadLetterSummary(
@@ -29,6 +30,7 @@ record DeadLetterSummary(
     @Nullable String customer,
     @Nullable String messageId,
     boolean mayHaveArrived,
+    boolean handled,
     @Nullable MessageTitle message) {
 
   record MessageTitle(
@@ -53,6 +55,7 @@ record DeadLetterSummary(
         customer,
         messageId,
         mayHaveArrived,
+        handled,
         title);
   }
 
@@ -67,6 +70,7 @@ record DeadLetterSummary(
         recipient,
         messageId,
         mayHaveArrived,
+        handled,
         message);
   }
 }

@@ -7,6 +7,7 @@ import id.kabar.notification.RunningService;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -151,6 +152,27 @@ class DeadLetterPageIT extends RunningService {
     browser.click("#letter-%d button".formatted(idOf(events.get(1))));
     browser.shows("#letter-body", "<" + events.get(1) + "@kabar.id>");
     assertThat(browser.isVisible("#letter .main")).isFalse();
+  }
+
+  @Test
+  void onlyAClosedRejectionIsCalledHandled() {
+    UUID other = rejected();
+    jdbc.sql("update dead_letter set cause = 'UNEXPECTED' where state = 'OPEN'").update();
+    UUID wrongAddress = rejected();
+    for (UUID event : List.of(other, wrongAddress)) {
+      operator().post("/dead-letters/" + idOf(event) + "/discard", Map.of("reason", "called"));
+    }
+    open();
+
+    browser.click("#filters summary");
+    browser.click("[name=state] [value=DISCARDED]");
+
+    browser.shows("#letter-%d .state".formatted(idOf(other)), "Discarded");
+    assertThat(browser.text("#letter-%d .state".formatted(idOf(wrongAddress))))
+        .isEqualTo("Handled");
+    browser.click("#letter-%d button".formatted(idOf(wrongAddress)));
+    browser.shows("#letter-body", "operator marked it as handled: called");
+    assertThat(browser.text("#letter-body")).doesNotContainIgnoringCase("discarded");
   }
 
   @Test
