@@ -92,10 +92,11 @@ record CorrectionsFirst(
     return recovery
         .lostChanges(ChangeType.CORRECTION, number)
         .filter(it -> number.equals(it.path("orderNumber").stringValue("")))
-        .flatMap(it ->
-            Stream.concat(
-                it.path(JsonBodies.ERASED_ADDRESSES).valueStream(),
-                Stream.of(it.path("customerEmail"))))
+        .flatMap(
+            it ->
+                Stream.concat(
+                    it.path(JsonBodies.ERASED_ADDRESSES).valueStream(),
+                    Stream.of(it.path("customerEmail"))))
         .map(it -> it.stringValue(""))
         .filter(it -> it.contains("@"))
         .map(EmailAddress::new)

@@ -100,10 +100,11 @@ final class ErasurePass {
     }
     var addresses = new PayloadAddresses(payload);
     Map<AddressErasure, EmailAddress> mentions = new HashMap<>();
-    addresses.forEach(address ->
-        applicable.stream()
-            .filter(it -> it.request().isFor(address))
-            .forEach(it -> mentions.putIfAbsent(it, address)));
+    addresses.forEach(
+        address ->
+            applicable.stream()
+                .filter(it -> it.request().isFor(address))
+                .forEach(it -> mentions.putIfAbsent(it, address)));
     applicable.forEach(it -> it.inspect(row, addresses, mentions.get(it)));
     if (number != null && !mentions.isEmpty()) {
       mentionedOrders.add(number);

@@ -180,11 +180,12 @@ interface ErasureContract extends ShopOutboxSteps {
     erase(kabar().as("nobody"), false);
     var doneRowMayBeErased = new CompletableFuture<Boolean>();
     closing(() -> doneRowMayBeErased.complete(true));
-    beforeEachDismissal(id -> {
-      if (id == 1) {
-        doneRowMayBeErased.join();
-      }
-    });
+    beforeEachDismissal(
+        id -> {
+          if (id == 1) {
+            doneRowMayBeErased.join();
+          }
+        });
 
     reader().start();
 
