@@ -54,7 +54,7 @@ public class Situations {
     }
     var emails = of(discarded.stream().map(it -> requireNonNull(it.eventId())).toList());
     return discarded.stream()
-        .filter(it -> emails.get(it.eventId()) instanceof Current email && email.handled())
+        .filter(it -> emails.containsKey(it.eventId()) && emails.get(it.eventId()).handled())
         .toList();
   }
 
