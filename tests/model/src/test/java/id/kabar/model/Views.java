@@ -62,7 +62,9 @@ final class Views {
         world.notificationService.get("/dead-letters?state=OPEN&limit=500").required("letters");
     values(opened, "orderId").forEach(order -> checkPage(order, emails, deadLetters));
     opened.stream().filter(each -> each.hasNonNull("key")).forEach(this::checkSearch);
-    values(opened, "orderId").forEach(order -> checkMostUrgent(order, emails));
+    if (world.link.up) { // only order-service can search the orders
+      values(opened, "orderId").forEach(order -> checkMostUrgent(order, emails));
+    }
     checkChart(emails);
     checkPending(emails);
     requireSame(
