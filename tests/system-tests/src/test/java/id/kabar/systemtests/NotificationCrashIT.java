@@ -45,6 +45,9 @@ class NotificationCrashIT {
     kabar.start(PROVIDER);
     kabar.start(NOTIFICATION);
     try {
+      // A cold JVM's first dialogue can be so slow that Kabar withdraws it after the handover.
+      Purchase warmUp = kabar.shop().buy();
+      kabar.awaitState(kabar.eventOf(warmUp), "SENT");
       Purchase purchase = killBetweenAnswerAndCommit(kabar);
       String event = kabar.eventOf(purchase);
 
