@@ -242,10 +242,7 @@ final class Entrances {
     return !waiting.isEmpty();
   }
 
-  /**
-   * Follows the documented order: corrections first, from oldest to newest, and an early row after
-   * its order.
-   */
+  /** Follows the documented order: corrections first, and an early row after its order. */
   private void readStatuses(Customer customer) {
     List<Report> rows =
         new ArrayList<>(
@@ -253,9 +250,9 @@ final class Entrances {
                 .filter(each -> each.state == State.WAITING_ROW)
                 .sorted(
                     Comparator.comparing((Report each) -> !each.is(Report.Type.CORRECTION))
-                        .thenComparingLong(
-                            each -> each.is(Report.Type.CORRECTION) ? each.position() : each.row))
+                        .thenComparingLong(each -> each.row))
                 .toList());
+    List<Report> batch = List.copyOf(rows);
     while (!rows.isEmpty()) {
       Report next = rows.getFirst();
       if (!next.is(Report.Type.CORRECTION) && Rejections.isEarly(next)) {
@@ -263,16 +260,16 @@ final class Entrances {
         next = rows.stream().filter(Report::carriesOrder).findFirst().orElse(next);
       }
       rows.remove(next);
-      readStatus(next);
+      readStatus(next, batch);
     }
   }
 
-  private void readStatus(Report report) {
+  private void readStatus(Report report, List<Report> batch) {
     Map<String, Object> row = rowOf(report);
     Instant now = world.time.instant();
     report.bind(now);
     if (row.get("status").equals("done")) {
-      report.ignoredSilently |= isOutranked(report) && row.get("warnings") == null;
+      report.ignoredSilently |= isOutranked(report, batch) && row.get("warnings") == null;
       report.markRecorded(now);
     } else if (row.get("status").equals("failed")) {
       report.state = State.FAILED_ROW;
@@ -282,7 +279,7 @@ final class Entrances {
   }
 
   /** Whether a newer correction, or a late payment, leaves this new row without an effect. */
-  private static boolean isOutranked(Report report) {
+  private boolean isOutranked(Report report, List<Report> batch) {
     Report.Type newer = report.is(Report.Type.CORRECTION) ? report.type : Report.Type.PAYMENT;
     return (report.is(Report.Type.CORRECTION) || report.isKind("cancellation"))
         && !report.inKabar
@@ -290,7 +287,19 @@ final class Entrances {
         && !report.interrupted
         && !report.customer.has(Report.Type.ERASURE)
         && report.customer.all(newer).stream()
-            .anyMatch(each -> each.inKabar && each.position() > report.position());
+            .filter(each -> each.inKabar && each.position() > report.position())
+            .anyMatch(each -> !batch.contains(each) || !isAppliedCorrection(report));
+  }
+
+  /** Limit: only Kabar's table shows that a row took effect beside an edited one of its batch. */
+  private boolean isAppliedCorrection(Report report) {
+    return world
+        .orders
+        .jdbc()
+        .sql("select exists (select from applied_correction where starts_with(row_key, ?))")
+        .param(report.row + "@")
+        .query(Boolean.class)
+        .single();
   }
 
   /** An erasure closes the open rows of its orders, and fails one that restores the address. */
