@@ -34,29 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
     })
 public final class Init implements Runnable {
 
-  /** The name, label and help of each option that answers a {@link Question}. */
-  private static final String ANSWERS =
-      """
-      --shop-name         NAME   Name of the shop in emails.
-      --from              SENDER Sender, as ADDRESS or 'NAME <ADDRESS>'.
-      --provider          NAME   smtp, resend, ses, postmark, sendgrid or http.
-      --smtp-host         HOST   Mail server; host.docker.internal for one on this machine.
-      --smtp-port         PORT   Its port. Default: 587 or 25 with a login, otherwise 25.
-      --smtp-user         NAME   User name, if the mail server requires a login. The login requires TLS.
-      --ses-region        REGION AWS Region of Amazon SES.
-      --ses-access-key-id ID     AWS access key. Default: the instance's role.
-      --http-url          URL    Base URL of the provider http.
-      --secret-file       FILE   File with the provider's password, key or token, or - for standard input. Default: the setting's variable, such as SPRING_MAIL_PASSWORD or EMAIL_RESEND_API_KEY, then a prompt.
-      --currency          CODE   Currency of orders that name none, such as EUR. Default: none, so each order must name one.
-      --time-zone         ZONE   Time zone of the dates in emails, such as Asia/Jakarta.
-      --languages         CODES  Languages of the emails, the default first, such as de,fr. Default: en,id.
-      --shop-database     URL    Database with the table kabar_outbox, such as postgres://localhost/shop or a JDBC URL, without a password. Kabar gets its own user.
-      --allowed-senders   LIST   Addresses and domains that the application's emails may keep as their sender.
-      --support-user      NAME   Account for the support page, with a generated password.
-      --chat-webhook-file FILE   File with the URL of the chat's webhook for alerts, or - for standard input. Default: NOTIFICATION_ALERTS_WEBHOOK_URL.
-      --subnet            CIDR   Private IPv4 range from which the containers connect. Default: a random free /24.
-      """;
-
   private CommandSpec command = CommandSpec.create();
 
   @Parameters(paramLabel = "FOLDER", description = "A new or empty folder.")
@@ -96,10 +73,54 @@ public final class Init implements Runnable {
   @Spec
   void addOptions(CommandSpec command) {
     this.command = command;
-    for (String[] row : ANSWERS.lines().map(line -> line.split(" +", 3)).toList()) {
-      var option = OptionSpec.builder(row[0]).paramLabel(row[1]).description(row[2]);
-      command.addOption(option.type(String.class).build());
-    }
+    answer("--shop-name", "NAME", "Name of the shop in emails.");
+    answer("--from", "SENDER", "Sender, as ADDRESS or 'NAME <ADDRESS>'.");
+    answer("--provider", "NAME", "smtp, resend, ses, postmark, sendgrid or http.");
+    answer("--smtp-host", "HOST", "Mail server; host.docker.internal for one on this machine.");
+    answer("--smtp-port", "PORT", "Its port. Default: 587 or 25 with a login, otherwise 25.");
+    answer(
+        "--smtp-user",
+        "NAME",
+        "User name, if the mail server requires a login. The login requires TLS.");
+    answer("--ses-region", "REGION", "AWS Region of Amazon SES.");
+    answer("--ses-access-key-id", "ID", "AWS access key. Default: the instance's role.");
+    answer("--http-url", "URL", "Base URL of the provider http.");
+    answer(
+        "--secret-file",
+        "FILE",
+        "File with the provider's password, key or token, or - for standard input. Default: the setting's variable, such as SPRING_MAIL_PASSWORD or EMAIL_RESEND_API_KEY, then a prompt.");
+    answer(
+        "--currency",
+        "CODE",
+        "Currency of orders that name none, such as EUR. Default: none, so each order must name one.");
+    answer("--time-zone", "ZONE", "Time zone of the dates in emails, such as Asia/Jakarta.");
+    answer(
+        "--languages",
+        "CODES",
+        "Languages of the emails, the default first, such as de,fr. Default: en,id.");
+    answer(
+        "--shop-database",
+        "URL",
+        "Database with the table kabar_outbox, such as postgres://localhost/shop or a JDBC URL, without a password. Kabar gets its own user.");
+    answer(
+        "--allowed-senders",
+        "LIST",
+        "Addresses and domains that the application's emails may keep as their sender.");
+    answer("--support-user", "NAME", "Account for the support page, with a generated password.");
+    answer(
+        "--chat-webhook-file",
+        "FILE",
+        "File with the URL of the chat's webhook for alerts, or - for standard input. Default: NOTIFICATION_ALERTS_WEBHOOK_URL.");
+    answer(
+        "--subnet",
+        "CIDR",
+        "Private IPv4 range from which the containers connect. Default: a random free /24.");
+  }
+
+  /** Adds an option that answers a {@link Question}. */
+  private void answer(String name, String label, String help) {
+    command.addOption(
+        OptionSpec.builder(name).paramLabel(label).description(help).type(String.class).build());
   }
 
   @Override
