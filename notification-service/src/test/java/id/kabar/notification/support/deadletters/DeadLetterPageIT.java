@@ -47,7 +47,7 @@ class DeadLetterPageIT extends RunningService {
         .contains("s***@pelanggan.example", "No automatic retry");
 
     long id = idOf(events.getFirst());
-    browser.click("#letter-%d button".formatted(id));
+    browser.click("#letter-%s button".formatted(id));
     browser.shows("#letter-body", "Attempt 1: HTTP 422");
     assertThat(browser.text("#letter-body"))
         .contains("s***@pelanggan.example")
@@ -62,7 +62,7 @@ class DeadLetterPageIT extends RunningService {
   void replaysAfterConfirmation() {
     UUID event = rejected(1).getFirst();
     open();
-    browser.click("#letter-%d button".formatted(idOf(event)));
+    browser.click("#letter-%s button".formatted(idOf(event)));
     browser.click("#letter-replay");
     assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
     browser.click("#act-do");
@@ -77,10 +77,10 @@ class DeadLetterPageIT extends RunningService {
     String open = "select coalesce(max(id), 0) from dead_letter where state = 'OPEN'";
     long id = eventually().until(() -> one(Long.class, open), deadLetter -> deadLetter > 0);
     open();
-    browser.click("#letter-%d button".formatted(id));
+    browser.click("#letter-%s button".formatted(id));
     browser.click("#letter-replay");
     browser.click("#act-do");
-    browser.shows("#notice", "Dead letter %d is still open: not a JSON object".formatted(id));
+    browser.shows("#notice", "Dead letter %s is still open: not a JSON object".formatted(id));
   }
 
   @Test
@@ -104,7 +104,7 @@ class DeadLetterPageIT extends RunningService {
   void worksWithTheKeyboardAlone() {
     List<UUID> events = rejected(2);
     open();
-    browser.tabTo("#letter-%d button".formatted(idOf(events.getFirst())));
+    browser.tabTo("#letter-%s button".formatted(idOf(events.getFirst())));
     browser.press(Keys.ENTER);
     browser.shows("#letter-title", "Dead letter " + idOf(events.getFirst()));
     browser.press(Keys.ESCAPE);
@@ -142,14 +142,14 @@ class DeadLetterPageIT extends RunningService {
     assertThat(browser.isVisible("main .main")).isFalse();
     assertThat(browser.fitsTheWidth()).isTrue();
     browser.assertAccessible("unknown-outcomes-phone");
-    browser.click("#letter-%d input".formatted(idOf(events.get(0))));
-    browser.click("#letter-%d input".formatted(idOf(events.get(2))));
+    browser.click("#letter-%s input".formatted(idOf(events.get(0))));
+    browser.click("#letter-%s input".formatted(idOf(events.get(2))));
     browser.click("#arrived");
     browser.click("#act-do");
 
     browser.shows("#notice", "2 of 2 emails recorded as arrived.");
     assertThat(events).map(this::stateOf).containsExactly("SENT", "UNSENT", "SENT");
-    browser.click("#letter-%d button".formatted(idOf(events.get(1))));
+    browser.click("#letter-%s button".formatted(idOf(events.get(1))));
     browser.shows("#letter-body", "<" + events.get(1) + "@kabar.id>");
     assertThat(browser.isVisible("#letter .main")).isFalse();
   }
@@ -167,10 +167,10 @@ class DeadLetterPageIT extends RunningService {
     browser.click("#filters summary");
     browser.click("[name=state] [value=DISCARDED]");
 
-    browser.shows("#letter-%d .state".formatted(idOf(other)), "Discarded");
-    assertThat(browser.text("#letter-%d .state".formatted(idOf(wrongAddress))))
+    browser.shows("#letter-%s .state".formatted(idOf(other)), "Discarded");
+    assertThat(browser.text("#letter-%s .state".formatted(idOf(wrongAddress))))
         .isEqualTo("Handled");
-    browser.click("#letter-%d button".formatted(idOf(wrongAddress)));
+    browser.click("#letter-%s button".formatted(idOf(wrongAddress)));
     browser.shows("#letter-body", "operator marked it as handled: called");
     assertThat(browser.text("#letter-body")).doesNotContainIgnoringCase("discarded");
   }
@@ -182,7 +182,7 @@ class DeadLetterPageIT extends RunningService {
     open();
     assertThat(browser.all("#letters tr")).hasSize(3);
     assertThat(browser.fitsTheWidth()).isTrue();
-    browser.click("#letter-%d button".formatted(idOf(events.getFirst())));
+    browser.click("#letter-%s button".formatted(idOf(events.getFirst())));
     browser.shows("#letter-body", "HTTP 422");
     assertThat(browser.fitsTheWidth()).isTrue();
   }
@@ -191,7 +191,7 @@ class DeadLetterPageIT extends RunningService {
   void showsAProblemAsText() {
     UUID event = rejected(1).getFirst();
     open();
-    browser.click("#letter-%d button".formatted(idOf(event)));
+    browser.click("#letter-%s button".formatted(idOf(event)));
     browser.click("#letter-replay");
     jdbc.sql("update dead_letter set state = 'DISCARDED', settled_at = now()").update();
     browser.click("#act-do");
@@ -256,13 +256,13 @@ class DeadLetterPageIT extends RunningService {
     browser.assertAccessible("dead-letters");
     browser.size(360, 1200);
     browser.assertAccessible("dead-letters-phone");
-    browser.click("#letter-%d button".formatted(id));
+    browser.click("#letter-%s button".formatted(id));
     browser.shows("#letter-body", "HTTP 422");
     browser.assertAccessible("dead-letter");
   }
 
   private void open() {
-    browser.open("http://localhost:%d/dead-letters/".formatted(port), "operator", "secret");
+    browser.open("http://localhost:%s/dead-letters/".formatted(port), "operator", "secret");
     browser.shows("#waiting", "open");
   }
 }
