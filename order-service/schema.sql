@@ -682,6 +682,14 @@ CREATE TABLE public.event_origin (
     stored_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
+-- Salted digests of the addresses in expired payloads of failed rows, by which an erasure finds the other rows of an unknown order.
+CREATE TABLE public.expired_address (
+    row_key text NOT NULL,
+    order_number text NOT NULL,
+    digest text NOT NULL,
+    erasure_id uuid
+);
+
 -- The response to each request with an Idempotency-Key, written in that request's transaction.
 CREATE TABLE public.idempotent_answer (
     key text NOT NULL COLLATE pg_catalog."C",
@@ -931,6 +939,9 @@ ALTER TABLE ONLY public.event_id_namespace
 ALTER TABLE ONLY public.event_origin
     ADD CONSTRAINT event_origin_pkey PRIMARY KEY (event_id);
 
+ALTER TABLE ONLY public.expired_address
+    ADD CONSTRAINT expired_address_pkey PRIMARY KEY (row_key, digest);
+
 ALTER TABLE ONLY public.idempotent_answer
     ADD CONSTRAINT idempotent_answer_pkey PRIMARY KEY (key);
 
@@ -1139,6 +1150,9 @@ ALTER TABLE ONLY public.email_redirect
 
 ALTER TABLE ONLY public.email_request
     ADD CONSTRAINT email_request_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY public.expired_address
+    ADD CONSTRAINT expired_address_erasure_id_fkey FOREIGN KEY (erasure_id) REFERENCES public.shop_erasure(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY public.milestone
     ADD CONSTRAINT milestone_order_id_fkey FOREIGN KEY (order_id) REFERENCES public.orders(id) ON DELETE CASCADE;

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -79,7 +78,7 @@ final class AddressErasure {
   /** Takes the rows by id. */
   void inspect(Stored row, PayloadAddresses payload, @Nullable EmailAddress mention) {
     String number = row.report().orderNumber();
-    boolean setsAddress = row.is("order", "confirmation", "payment", "correction");
+    boolean setsAddress = row.setsAddress();
     boolean addressed =
         mention != null
             && (payload.persons().anyMatch(request::isFor)
@@ -109,12 +108,13 @@ final class AddressErasure {
    *
    * @param unfinished the waiting and failed rows with an order number that this erasure covers
    */
-  boolean erase(Stream<Stored> unfinished) {
+  boolean erase(List<Stored> unfinished) {
     Set<Stored> known = candidates.stream().map(Candidate::row).collect(toSet());
     if (known.stream().map(Stored::subject).anyMatch(changes.subjects()::contains)) {
       return false;
     }
-    unfinished
+    unrecorded.addAll(expiredOrders(unfinished));
+    unfinished.stream()
         .filter(row -> unrecorded.contains(row.report().orderNumber()) && !known.contains(row))
         .forEach(row -> candidates.add(new Candidate(row, null, false)));
     // The rows with the address come last: after a failure, they lead to the others again.
@@ -157,6 +157,24 @@ final class AddressErasure {
     return (owner != null && !row.isDone() && !row.is("email"))
         ? changes.blank(row, "failed")
         : changes.close(row);
+  }
+
+  /**
+   * The orders that only {@link ExpiredAddresses} connects to the person. If an order was reported
+   * again, that payload decides instead, because the number may now be another customer's.
+   */
+  private Set<String> expiredOrders(List<Stored> unfinished) {
+    Set<String> numbers =
+        new HashSet<>(
+            kabar
+                .sql(RowErasureSql.EXPIRED_ORDERS)
+                .param(request.id())
+                .query((it, _) -> it.getString(1))
+                .list());
+    unfinished.stream()
+        .filter(Stored::createsOrder)
+        .forEach(row -> numbers.remove(row.report().orderNumber()));
+    return numbers;
   }
 
   private boolean readdress(Stored row, EmailAddress former, Owner owner) {

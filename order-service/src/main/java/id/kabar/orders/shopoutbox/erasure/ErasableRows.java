@@ -3,6 +3,7 @@ package id.kabar.orders.shopoutbox.erasure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.recovery.ChangeType;
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.Reports;
@@ -42,6 +43,18 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
 
   public record Stored(
       long id, long createdAt, long doneAt, String status, boolean disputed, Report report) {
+
+    RowKey key() {
+      return new RowKey(id, createdAt);
+    }
+
+    boolean createsOrder() {
+      return is("order", "confirmation", "payment");
+    }
+
+    boolean setsAddress() {
+      return createsOrder() || is("correction");
+    }
 
     boolean isDone() {
       return status.equals("done");

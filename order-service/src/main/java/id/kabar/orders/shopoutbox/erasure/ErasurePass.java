@@ -119,7 +119,7 @@ final class ErasurePass {
     }
     if (row.isDone()
         && row.is("correction")
-        && first.is("order", "confirmation", "payment")
+        && first.createsOrder()
         && !first.disputed()
         && !ofErased.contains(first)) {
       correctedFirstRows.add(first);
@@ -155,7 +155,8 @@ final class ErasurePass {
     missed += correctedFirstRows.stream().filter(row -> !changes.blank(row, "failed")).count();
     List<Request> completed =
         erasures.stream()
-            .filter(it -> it.erase(unfinishedOfOrders.stream().filter(row -> covers(it, row))))
+            .filter(
+                it -> it.erase(unfinishedOfOrders.stream().filter(row -> covers(it, row)).toList()))
             .map(AddressErasure::request)
             .toList();
     return missed == 0 ? completed : List.of();

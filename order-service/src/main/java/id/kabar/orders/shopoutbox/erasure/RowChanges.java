@@ -4,7 +4,6 @@ import static id.kabar.orders.shopoutbox.table.Schedule.AT_ONCE;
 
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
 import id.kabar.orders.shopoutbox.table.Ascii;
@@ -27,7 +26,7 @@ record RowChanges(ErasableRows rows, Reports reports, AtomicInteger count, Set<O
   /** Blanks a row and makes it done. */
   boolean close(Stored row) {
     // The report goes first, because a repeated erasure would not find a blank row.
-    reports.dismiss(new RowKey(row.id(), row.createdAt()));
+    reports.dismiss(row.key());
     return blank(row, "done");
   }
 

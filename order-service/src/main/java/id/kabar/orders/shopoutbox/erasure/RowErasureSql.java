@@ -5,7 +5,17 @@ import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 /** The statements of an erasure: first for Kabar's database, then for the shop's. */
 final class RowErasureSql {
 
-  static final String ADD = "insert into shop_erasure (id, digest, former_only) values (?, ?, ?)";
+  /** With {@code formerOnly}, an order stays if another expired row may have corrected it. */
+  static final String ADD =
+      """
+      with added as (
+        insert into shop_erasure (id, digest, former_only) values (:id, :digest, :formerOnly)
+      )
+      update expired_address e
+      set erasure_id = :id
+      where digest = any(:expired)
+        and not (:formerOnly and exists (select from expired_address where order_number = e.order_number and digest <> e.digest))
+      """;
 
   /** With an age, because the shop's database has another clock. */
   static final String PENDING =
@@ -47,6 +57,30 @@ final class RowErasureSql {
       order by rank
       limit 1
       """;
+
+  /** A retry may have given the row another payload, which has now expired too. */
+  static final String KEEP_EXPIRED =
+      """
+      delete from expired_address where row_key = :row and erasure_id is null;
+      insert into expired_address (row_key, order_number, digest)
+      select :row, :number, unnest(cast(:digests as text[]))
+      where not exists (select from orders where order_number = :number)
+      on conflict do nothing
+      """;
+
+  static final String EXPIRED = "select order_number, digest from expired_address";
+
+  static final String EXPIRED_ROWS = "select row_key from expired_address";
+
+  private static final String ORDER_EXISTS =
+      "exists (select from orders where order_number = expired_address.order_number)";
+
+  static final String EXPIRED_ORDERS =
+      "select order_number from expired_address where erasure_id = ? and not " + ORDER_EXISTS;
+
+  static final String PRUNE_EXPIRED =
+      "delete from expired_address where (row_key = any(:rows) and erasure_id is null) or "
+          + ORDER_EXISTS;
 
   static final String NEXT_IDS =
       "select id from kabar_outbox where id > :after order by id limit :limit";

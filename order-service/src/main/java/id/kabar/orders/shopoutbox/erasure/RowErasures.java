@@ -58,11 +58,14 @@ public class RowErasures {
   private final ShopOutboxSettings settings;
   private final JdbcClient kabar;
   private final Reports reports;
+  private final ExpiredAddresses expired;
 
-  public RowErasures(ShopOutboxSettings settings, JdbcClient kabar, Reports reports) {
+  public RowErasures(
+      ShopOutboxSettings settings, JdbcClient kabar, Reports reports, ExpiredAddresses expired) {
     this.settings = settings;
     this.kabar = kabar;
     this.reports = reports;
+    this.expired = expired;
   }
 
   /** Follows the erasure in Kabar's tables. */
@@ -72,7 +75,13 @@ public class RowErasures {
     }
     UUID id = UUID.randomUUID();
     String digest = ErasedAddress.of(address, id.toString(), List.of()).stored();
-    kabar.sql(RowErasureSql.ADD).params(id, digest, formerOnly).update();
+    kabar
+        .sql(RowErasureSql.ADD)
+        .param("id", id)
+        .param("digest", digest)
+        .param("formerOnly", formerOnly)
+        .param("expired", expired.digestsOf(address))
+        .update();
     int before = changedRows.get();
     Optional<String> pending =
         CompletableFuture.supplyAsync(() -> runBothPasses(id), RowErasures::inBackground)

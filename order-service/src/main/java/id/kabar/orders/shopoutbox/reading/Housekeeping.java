@@ -7,6 +7,7 @@ import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
+import id.kabar.orders.shopoutbox.erasure.ExpiredAddresses;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import id.kabar.orders.shopoutbox.recovery.DoneRows;
@@ -26,6 +27,7 @@ class Housekeeping {
   private final Reports reports;
   private final LostRows lostRows;
   private final RowErasures erasures;
+  private final ExpiredAddresses expired;
   private final SecretRows secrets;
   private final ChangeRows changes;
   private final KabarOutage outage;
@@ -38,6 +40,7 @@ class Housekeeping {
       Reports reports,
       LostRows lostRows,
       RowErasures erasures,
+      ExpiredAddresses expired,
       SecretRows secrets,
       ChangeRows changes,
       KabarOutage outage) {
@@ -45,6 +48,7 @@ class Housekeeping {
     this.reports = reports;
     this.lostRows = lostRows;
     this.erasures = erasures;
+    this.expired = expired;
     this.secrets = secrets;
     this.changes = changes;
     this.outage = outage;
@@ -71,7 +75,9 @@ class Housekeeping {
       lostRows.confirm(shop);
       boolean morePayloads = Pruner.erasePayloads(shop, withPayload, settings.payloadRetention());
       boolean more =
-          secrets.eraseExpired(shop) || morePayloads || Pruner.prune(shop, settings.retention());
+          secrets.eraseExpired(shop)
+              || morePayloads
+              || Pruner.prune(shop, settings.retention(), expired);
       pruning.end();
       return more;
     } catch (DataAccessException failure) {

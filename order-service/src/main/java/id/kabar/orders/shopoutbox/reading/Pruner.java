@@ -1,10 +1,12 @@
 package id.kabar.orders.shopoutbox.reading;
 
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.erasure.ExpiredAddresses;
 import id.kabar.orders.shopoutbox.recovery.DoneRows;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -25,20 +27,23 @@ final class Pruner {
   private Pruner() {}
 
   /** Returns whether more rows may have expired. */
-  static boolean prune(ShopConnection shop, Duration retention) {
-    boolean morePostponed =
-        prune(
-            shop, "waiting", ShopOutboxSql.DUE_TOO_LATE, BEYOND_ANY_DELAY, ShopOutboxSql.MAKE_DUE);
-    boolean moreFailed =
-        prune(
-            shop,
-            "failed",
-            ShopOutboxSql.EXPIRED_FAILED,
-            FAILED_PAYLOAD_RETENTION,
-            ShopOutboxSql.ERASE_PAYLOAD);
-    return prune(shop, "done", ShopOutboxSql.EXPIRED_DONE, retention, ShopOutboxSql.DELETE)
-        || moreFailed
-        || morePostponed;
+  static boolean prune(ShopConnection shop, Duration retention, ExpiredAddresses addresses) {
+    var tooLate = olderThan(BEYOND_ANY_DELAY, shop, ShopOutboxSql.DUE_TOO_LATE);
+    boolean morePostponed = change(shop, "waiting", tooLate, ShopOutboxSql.MAKE_DUE);
+    boolean moreFailed = eraseFailedPayloads(shop, addresses);
+    var done = olderThan(retention, shop, ShopOutboxSql.EXPIRED_DONE);
+    return change(shop, "done", done, ShopOutboxSql.DELETE) || moreFailed || morePostponed;
+  }
+
+  private static boolean eraseFailedPayloads(ShopConnection shop, ExpiredAddresses addresses) {
+    var expired = olderThan(FAILED_PAYLOAD_RETENTION, shop, ShopOutboxSql.EXPIRED_FAILED);
+    List<Long> ids = shop.inTransaction(expired::apply);
+    addresses.prune(shop);
+    addresses.keep(shop, ids);
+    // A row that was retried meanwhile keeps its new payload.
+    LongFunction<List<Long>> stillExpired =
+        now -> expired.apply(now).stream().filter(ids::contains).toList();
+    return change(shop, "failed", stillExpired, ShopOutboxSql.ERASE_PAYLOAD);
   }
 
   /** The cursor saves reading the same erased rows each time. Returns whether more may follow. */
@@ -65,16 +70,19 @@ final class Pruner {
             }));
   }
 
-  private static boolean prune(
-      ShopConnection shop, String status, String query, Duration age, String action) {
+  /** Finds a batch of ids, given the time of the shop's transaction. */
+  private static LongFunction<List<Long>> olderThan(
+      Duration age, ShopConnection shop, String query) {
+    return now ->
+        ShopConnection.ids(
+            shop.sql(query).param("before", now - age.toMillis()).param("limit", BATCH_SIZE));
+  }
+
+  private static boolean change(
+      ShopConnection shop, String status, LongFunction<List<Long>> rows, String action) {
     return shop.inTransaction(
         now -> {
-          List<Long> ids =
-              shop.lock(
-                  ShopConnection.ids(
-                      shop.sql(query)
-                          .param("before", now - age.toMillis())
-                          .param("limit", BATCH_SIZE)));
+          List<Long> ids = shop.lock(rows.apply(now));
           // Without rows, the action still reveals a missing privilege or a read-only database.
           List<Long> targets = ids.isEmpty() ? List.of(-1L) : ids;
           int[] changed =
@@ -84,7 +92,7 @@ final class Pruner {
                       .map(id -> new MapSqlParameterSource("id", id).addValue("status", status))
                       .toList());
           // Row-level security can ignore the action without an error.
-          return ids.size() == BATCH_SIZE && IntStream.of(changed).anyMatch(rows -> rows != 0);
+          return ids.size() == BATCH_SIZE && IntStream.of(changed).anyMatch(count -> count != 0);
         });
   }
 }

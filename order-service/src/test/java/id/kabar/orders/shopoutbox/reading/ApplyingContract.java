@@ -102,7 +102,7 @@ interface ApplyingContract extends ShopOutboxSteps {
         });
 
     drain();
-    Pruner.prune(connection(), Duration.ZERO);
+    Pruner.prune(connection(), Duration.ZERO, expiredAddresses());
     assertThat(accepted()).containsExactly(2L, 3L);
 
     late.commit();

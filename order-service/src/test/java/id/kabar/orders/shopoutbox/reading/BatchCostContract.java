@@ -137,7 +137,7 @@ interface BatchCostContract extends ShopOutboxSteps {
     long before = rowsRead(connection());
     reader().poll(connection());
     reader().poll(connection());
-    Pruner.prune(connection(), Duration.ofDays(1));
+    Pruner.prune(connection(), Duration.ofDays(1), expiredAddresses());
     assertThat(rowsRead(connection()) - before).isBetween(1L, 100L);
 
     shop().execute(series(10_000, "(type)", "'payment'"));

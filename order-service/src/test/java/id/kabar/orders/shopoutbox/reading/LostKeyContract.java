@@ -111,7 +111,7 @@ abstract class LostKeyContract extends ShopOutboxContract {
               () -> {
                 switch (write) {
                   case "mark" -> drain();
-                  case "prune" -> Pruner.prune(connection, Duration.ZERO);
+                  case "prune" -> Pruner.prune(connection, Duration.ZERO, expiredAddresses());
                   default -> connection.inTransaction(_ -> ShopOutbox.retry(connection, 1, "{}"));
                 }
               })

@@ -172,7 +172,10 @@ class PostgresShopOutboxIT extends LostKeyContract {
         create policy marking on kabar_outbox for update using (true)
         """);
 
-    assertThat(Pruner.prune(closing(new ShopConnection(settings(kabar))), Duration.ZERO)).isFalse();
+    assertThat(
+            Pruner.prune(
+                closing(new ShopConnection(settings(kabar))), Duration.ZERO, expiredAddresses()))
+        .isFalse();
   }
 
   @ParameterizedTest

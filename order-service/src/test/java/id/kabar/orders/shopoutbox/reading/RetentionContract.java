@@ -99,8 +99,8 @@ interface RetentionContract extends ShopOutboxSteps {
     drain();
     shop().execute("update kabar_outbox set processed_at = '2020-01-01' where id = 602");
 
-    assertThat(Pruner.prune(connection(), Duration.ofMinutes(30))).isTrue();
-    assertThat(Pruner.prune(connection(), Duration.ofMinutes(30))).isFalse();
+    assertThat(Pruner.prune(connection(), Duration.ofMinutes(30), expiredAddresses())).isTrue();
+    assertThat(Pruner.prune(connection(), Duration.ofMinutes(30), expiredAddresses())).isFalse();
 
     assertThat(column("status")).containsExactly("done", "failed", "failed");
     var cursor = new DoneRows(0);

@@ -55,6 +55,7 @@ public abstract class ShopOutboxContract
         RecoveryContract,
         RetentionContract,
         ErasureContract,
+        ExpiredAddressContract,
         ConnectionContract {
 
   @Autowired Shop api;

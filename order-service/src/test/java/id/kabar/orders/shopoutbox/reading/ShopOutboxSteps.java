@@ -14,6 +14,7 @@ import id.kabar.orders.shopoutbox.RowOutcomes.EmailOutcome;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
+import id.kabar.orders.shopoutbox.erasure.ExpiredAddresses;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import id.kabar.orders.shopoutbox.recovery.LostRows;
@@ -251,7 +252,12 @@ interface ShopOutboxSteps {
   }
 
   default RowErasures erasures(Database database) {
-    return new RowErasures(settings(database), JdbcClient.create(api().sql()), reports());
+    return new RowErasures(
+        settings(database), JdbcClient.create(api().sql()), reports(), expiredAddresses());
+  }
+
+  default ExpiredAddresses expiredAddresses() {
+    return new ExpiredAddresses(JdbcClient.create(api().sql()), reports());
   }
 
   default ReadingInstance reader(Database database) {
@@ -269,7 +275,8 @@ interface ShopOutboxSteps {
     var lost = new LostRows(state, reports(), erasures, changes(), settings);
     var reader = new ShopOutboxReader(settings, reports(), state, lost, workers, outage);
     var housekeeping =
-        new Housekeeping(settings, reports(), lost, erasures, secrets(), changes(), outage);
+        new Housekeeping(
+            settings, reports(), lost, erasures, expiredAddresses(), secrets(), changes(), outage);
     var loop = new ReaderLoop(settings, reader, housekeeping, state, outage);
     closing(loop::stop);
     return new ReadingInstance(loop, reader, housekeeping);

@@ -89,7 +89,7 @@ interface WaitingContract extends ShopOutboxSteps {
     shop().execute("update kabar_outbox set due_ms = due_ms + 3600000");
     api().post("/payments", json("A", PAID));
 
-    Pruner.prune(connection(), Duration.ofDays(1));
+    Pruner.prune(connection(), Duration.ofDays(1), expiredAddresses());
 
     assertThat(drain()).containsExactly("done");
   }
