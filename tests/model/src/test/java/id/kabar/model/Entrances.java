@@ -288,18 +288,22 @@ final class Entrances {
         && !report.customer.has(Report.Type.ERASURE)
         && report.customer.all(newer).stream()
             .filter(each -> each.inKabar && each.position() > report.position())
-            .anyMatch(each -> !batch.contains(each) || !isAppliedCorrection(report));
+            .anyMatch(each -> !(batch.contains(each) && tookEffectBeside(report, each)));
   }
 
-  /** Limit: only Kabar's table shows that a row took effect beside an edited one of its batch. */
-  private boolean isAppliedCorrection(Report report) {
-    return world
-        .orders
-        .jdbc()
-        .sql("select exists (select from applied_correction where starts_with(row_key, ?))")
-        .param(report.row + "@")
-        .query(Boolean.class)
-        .single();
+  /**
+   * Limit: the table does not show when a row was edited, so a correction with a higher id may take
+   * effect in the edit's batch. Only Kabar's table shows whether it did.
+   */
+  private boolean tookEffectBeside(Report report, Report edited) {
+    return edited.row < report.row
+        && world
+            .orders
+            .jdbc()
+            .sql("select exists (select from applied_correction where starts_with(row_key, ?))")
+            .param(report.row + "@")
+            .query(Boolean.class)
+            .single();
   }
 
   /** An erasure closes the open rows of its orders, and fails one that restores the address. */
