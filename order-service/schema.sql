@@ -687,6 +687,7 @@ CREATE TABLE public.expired_address (
     row_key text NOT NULL,
     order_number text NOT NULL,
     digest text NOT NULL,
+    creates_order boolean NOT NULL,
     erasure_id uuid
 );
 

@@ -3,6 +3,7 @@ create table expired_address (
 	row_key text not null,
 	order_number text not null,
 	digest text not null,
+	creates_order boolean not null,
 	erasure_id uuid references shop_erasure on delete cascade,
 	primary key (row_key, digest)
 );

@@ -108,12 +108,12 @@ final class AddressErasure {
    *
    * @param unfinished the waiting and failed rows with an order number that this erasure covers
    */
-  boolean erase(List<Stored> unfinished) {
+  boolean erase(List<Stored> unfinished, ExpiredAddresses expired) {
     Set<Stored> known = candidates.stream().map(Candidate::row).collect(toSet());
     if (known.stream().map(Stored::subject).anyMatch(changes.subjects()::contains)) {
       return false;
     }
-    unrecorded.addAll(expiredOrders(unfinished));
+    unrecorded.addAll(expired.ordersOf(request, unfinished));
     unfinished.stream()
         .filter(row -> unrecorded.contains(row.report().orderNumber()) && !known.contains(row))
         .forEach(row -> candidates.add(new Candidate(row, null, false)));
@@ -157,24 +157,6 @@ final class AddressErasure {
     return (owner != null && !row.isDone() && !row.is("email"))
         ? changes.blank(row, "failed")
         : changes.close(row);
-  }
-
-  /**
-   * The orders that only {@link ExpiredAddresses} connects to the person. If an order was reported
-   * again, that payload decides instead, because the number may now be another customer's.
-   */
-  private Set<String> expiredOrders(List<Stored> unfinished) {
-    Set<String> numbers =
-        new HashSet<>(
-            kabar
-                .sql(RowErasureSql.EXPIRED_ORDERS)
-                .param(request.id())
-                .query((it, _) -> it.getString(1))
-                .list());
-    unfinished.stream()
-        .filter(Stored::createsOrder)
-        .forEach(row -> numbers.remove(row.report().orderNumber()));
-    return numbers;
   }
 
   private boolean readdress(Stored row, EmailAddress former, Owner owner) {

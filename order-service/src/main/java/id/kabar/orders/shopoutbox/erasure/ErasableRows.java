@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -84,10 +85,18 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
 
   /** The same for some rows, whose ids are sorted. */
   void forEach(List<Long> ids, BiConsumer<Stored, Payload> visitor) {
+    forEach(ids, _ -> true, visitor);
+  }
+
+  /** Loads no large payload of a row that is not wanted. */
+  void forEach(List<Long> ids, Predicate<Stored> wanted, BiConsumer<Stored, Payload> visitor) {
     for (List<Long> page : ids.stream().gather(Gatherers.windowFixed(PAGE_SIZE)).toList()) {
       read(page, SMALL_PAYLOAD)
           .forEach(
               (row, payload) -> {
+                if (!wanted.test(row)) {
+                  return;
+                }
                 if (payload.isInMemory()) {
                   visitor.accept(row, payload);
                 } else {

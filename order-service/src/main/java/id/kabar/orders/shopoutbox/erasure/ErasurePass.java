@@ -23,6 +23,7 @@ final class ErasurePass {
   private final ErasableRows rows;
   private final RowChanges changes;
   private final JdbcClient kabar;
+  private final ExpiredAddresses expired;
   private final List<Request> requests;
   private final long now;
   private final Set<String> erasedOrders;
@@ -37,11 +38,17 @@ final class ErasurePass {
   private final Set<String> mentionedOrders = new HashSet<>();
   private List<AddressErasure> erasures = List.of();
 
-  ErasurePass(List<Request> requests, ErasableRows rows, RowChanges changes, JdbcClient kabar) {
+  ErasurePass(
+      List<Request> requests,
+      ErasableRows rows,
+      RowChanges changes,
+      JdbcClient kabar,
+      ExpiredAddresses expired) {
     this.requests = requests;
     this.rows = rows;
     this.changes = changes;
     this.kabar = kabar;
+    this.expired = expired;
     now = rows.shop().inTransaction(time -> time);
     erasedOrders = kabar.sql(RowErasureSql.ERASED_ORDERS).query((row, _) -> row.getString(1)).set();
     erasedEmails = kabar.sql(RowErasureSql.ERASED_EMAILS).query((row, _) -> row.getString(1)).set();
@@ -131,6 +138,10 @@ final class ErasurePass {
     return row.createdAt() <= now - erasure.request().ageMs();
   }
 
+  private List<Stored> unfinishedRowsOf(AddressErasure erasure) {
+    return unfinishedOfOrders.stream().filter(row -> covers(erasure, row)).toList();
+  }
+
   /** A report that failed because it reused the erased person's order number or key. */
   private boolean isAnotherPersons(Stored row, Payload payload) {
     if (!row.status().equals("failed") || row.is("correction")) {
@@ -155,8 +166,7 @@ final class ErasurePass {
     missed += correctedFirstRows.stream().filter(row -> !changes.blank(row, "failed")).count();
     List<Request> completed =
         erasures.stream()
-            .filter(
-                it -> it.erase(unfinishedOfOrders.stream().filter(row -> covers(it, row)).toList()))
+            .filter(it -> it.erase(unfinishedRowsOf(it), expired))
             .map(AddressErasure::request)
             .toList();
     return missed == 0 ? completed : List.of();

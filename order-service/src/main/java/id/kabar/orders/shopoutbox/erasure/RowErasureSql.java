@@ -5,16 +5,15 @@ import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 /** The statements of an erasure: first for Kabar's database, then for the shop's. */
 final class RowErasureSql {
 
-  /** With {@code formerOnly}, an order stays if another expired row may have corrected it. */
+  /** The expired addresses stay until the erasure is finished, and are deleted with it. */
   static final String ADD =
       """
       with added as (
         insert into shop_erasure (id, digest, former_only) values (:id, :digest, :formerOnly)
       )
-      update expired_address e
+      update expired_address
       set erasure_id = :id
-      where digest = any(:expired)
-        and not (:formerOnly and exists (select from expired_address where order_number = e.order_number and digest <> e.digest))
+      where digest = any(:expired) and (erasure_id is null or not :formerOnly)
       """;
 
   /** With an age, because the shop's database has another clock. */
@@ -62,25 +61,39 @@ final class RowErasureSql {
   static final String KEEP_EXPIRED =
       """
       delete from expired_address where row_key = :row and erasure_id is null;
-      insert into expired_address (row_key, order_number, digest)
-      select :row, :number, unnest(cast(:digests as text[]))
+      insert into expired_address (row_key, order_number, creates_order, digest)
+      select :row, :number, :createsOrder, unnest(cast(:digests as text[]))
       where not exists (select from orders where order_number = :number)
       on conflict do nothing
       """;
 
-  static final String EXPIRED = "select order_number, digest from expired_address";
+  static final String EXPIRED = "select row_key, order_number, digest from expired_address e";
 
-  static final String EXPIRED_ROWS = "select row_key from expired_address";
+  /**
+   * Without the orders that another expired row gives another address: it may be a second
+   * customer's report, or with {@code formerOnly} a correction.
+   */
+  static final String EXPIRED_OF_ERASURE =
+      EXPIRED
+          + """
+       where erasure_id = :id
+        and not exists (select from orders where order_number = e.order_number)
+        and not exists (
+          select from expired_address
+          where order_number = e.order_number and (:formerOnly or (creates_order and e.creates_order))
+          group by row_key
+          having every(digest <> e.digest))
+      """;
 
-  private static final String ORDER_EXISTS =
-      "exists (select from orders where order_number = expired_address.order_number)";
-
-  static final String EXPIRED_ORDERS =
-      "select order_number from expired_address where erasure_id = ? and not " + ORDER_EXISTS;
+  static final String DELETE_EXPIRED = "delete from expired_address where row_key = ?";
 
   static final String PRUNE_EXPIRED =
-      "delete from expired_address where (row_key = any(:rows) and erasure_id is null) or "
-          + ORDER_EXISTS;
+      """
+      delete from expired_address e
+      where (row_key = any(:rows) and erasure_id is null) or exists (select from orders where order_number = e.order_number)
+      """;
+
+  static final String UNFINISHED_AMONG = ShopOutboxSql.UNFINISHED + "and id in (:ids)";
 
   static final String NEXT_IDS =
       "select id from kabar_outbox where id > :after order by id limit :limit";

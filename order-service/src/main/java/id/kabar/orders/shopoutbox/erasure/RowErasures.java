@@ -187,7 +187,7 @@ public class RowErasures {
     while (!open.isEmpty()) {
       var changes = new RowChanges(rows, reports, changedRows, new HashSet<>());
       List<Request> completed =
-          pass.apply(new ErasurePass(List.copyOf(open), rows, changes, kabar));
+          pass.apply(new ErasurePass(List.copyOf(open), rows, changes, kabar, expired));
       completed.forEach(it -> onCompleted.accept(it.id()));
       if (!open.removeAll(completed)) {
         return false;

@@ -30,9 +30,9 @@ final class Pruner {
   static boolean prune(ShopConnection shop, Duration retention, ExpiredAddresses addresses) {
     var tooLate = olderThan(BEYOND_ANY_DELAY, shop, ShopOutboxSql.DUE_TOO_LATE);
     boolean morePostponed = change(shop, "waiting", tooLate, ShopOutboxSql.MAKE_DUE);
-    boolean moreFailed = eraseFailedPayloads(shop, addresses);
     var done = olderThan(retention, shop, ShopOutboxSql.EXPIRED_DONE);
-    return change(shop, "done", done, ShopOutboxSql.DELETE) || moreFailed || morePostponed;
+    boolean moreDone = change(shop, "done", done, ShopOutboxSql.DELETE);
+    return eraseFailedPayloads(shop, addresses) || moreDone || morePostponed;
   }
 
   private static boolean eraseFailedPayloads(ShopConnection shop, ExpiredAddresses addresses) {

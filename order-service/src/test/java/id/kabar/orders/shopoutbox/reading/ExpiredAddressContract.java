@@ -34,6 +34,17 @@ interface ExpiredAddressContract extends ShopOutboxSteps {
   }
 
   @Test
+  default void expiredAddressIsNotCorrectedByAnotherInItsOwnRow() {
+    insertInvalid("payment", "A", prefix() + "x@example.com or citra@example.com");
+    expirePayloads();
+    insert("shipment", "A", SHIPMENT);
+
+    erase(kabar(), true);
+
+    assertThat(column("payload")).containsOnlyNulls();
+  }
+
+  @Test
   default void expiredAddressStaysUntilAPendingErasureIsFinished() {
     insertInvalid("payment", "A", prefix() + "x@example.com");
     expirePayloads();
@@ -79,6 +90,32 @@ interface ExpiredAddressContract extends ShopOutboxSteps {
     erase(kabar(), true);
 
     assertThat(column("payload")).endsWith(json("A", SHIPMENT));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"budi@example.com, waiting", "%sx@example.com, done", "nobody, done"})
+  default void expiredAddressYieldsOnlyToAnotherCustomersExpiredReport(
+      String other, String status) {
+    insertInvalid("payment", "A", prefix() + "x@example.com");
+    insertInvalid("payment", "A", other.replace("%s", prefix()));
+    expirePayloads();
+    insert("shipment", "A", SHIPMENT);
+
+    erase(kabar(), false);
+
+    assertThat(column("status")).endsWith(status);
+  }
+
+  @Test
+  default void expiredAddressYieldsToTheNewPayloadOfItsRow() {
+    insertInvalid("correction", "mistyped", prefix() + "x@example.com");
+    expirePayloads();
+    outbox().retry(1, json("A", correctionTo(prefix() + "x")));
+    insert("shipment", "mistyped", SHIPMENT);
+
+    erase(kabar(), false);
+
+    assertThat(column("payload")).containsExactly(null, json("mistyped", SHIPMENT));
   }
 
   @Test
