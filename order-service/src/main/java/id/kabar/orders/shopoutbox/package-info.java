@@ -1,6 +1,6 @@
 /**
  * The table {@code kabar_outbox} in the shop's database, as operators see it. Each job on the table
- * has its own subpackage.
+ * has its own subpackage. The way of a row begins in {@code reading}.
  */
 @NullMarked
 package id.kabar.orders.shopoutbox;

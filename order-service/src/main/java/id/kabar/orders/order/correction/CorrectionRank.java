@@ -10,12 +10,13 @@ import java.util.Optional;
 /**
  * Decides whether a row's correction wins over the order's latest one. The later position in the
  * shop's outbox wins. A row that was edited to another address wins from any position, because the
- * edit is the newest report, unless a request or a postponement has since cleared the hash of its
- * failed address.
+ * edit is the newest report. Kabar detects an edit by the hash of the address with which the row
+ * failed. A correction over HTTP clears that hash, and so does postponing the row; only its
+ * position counts then.
  *
- * <p>SQL's {@code is_later} compares the positions: a higher id or a later time suffices, because a
- * restore reuses ids and a clock can be set back. Each of two rows can thus be later than the
- * other, so this is no total order.
+ * <p>The function {@code is_later} in schema.sql compares the positions: a higher id or a later
+ * time suffices, because a restore reuses ids and a clock can be set back. Each of two rows can
+ * thus be later than the other, so this is no total order.
  *
  * @param appliedBefore whether the row was applied with another address
  * @param outranked whether the row's own position is not later than the latest correction's
