@@ -62,6 +62,9 @@ final class AddressErasure {
   /** The person's orders that Kabar has not recorded. */
   private final Set<String> unrecorded = new HashSet<>();
 
+  /** The orders that have a correction row. */
+  private final Set<String> corrected = new HashSet<>();
+
   /** By order number: the address of its last correction row, unless that is the erased one. */
   private final Map<String, EmailAddress> correctedTo = new HashMap<>();
 
@@ -84,6 +87,7 @@ final class AddressErasure {
             && (payload.persons().anyMatch(request::isFor)
                 || (payload.recipient().isEmpty() && (setsAddress || !payload.omitsRecipient())));
     if (number != null && row.is("correction")) {
+      corrected.add(number);
       payload
           .recipient()
           .ifPresent(to -> correctedTo.compute(number, (_, _) -> addressed ? null : to));
@@ -113,7 +117,13 @@ final class AddressErasure {
     if (known.stream().map(Stored::subject).anyMatch(changes.subjects()::contains)) {
       return false;
     }
-    unrecorded.addAll(expired.ordersOf(request, unfinished));
+    for (ExpiredAddresses.Entry entry : expired.of(request, unfinished)) {
+      unrecorded.add(entry.orderNumber());
+      changes
+          .rows()
+          .failed(entry.key(), entry.orderNumber())
+          .ifPresent(row -> candidates.add(new Candidate(row, null, true)));
+    }
     unfinished.stream()
         .filter(row -> unrecorded.contains(row.report().orderNumber()) && !known.contains(row))
         .forEach(row -> candidates.add(new Candidate(row, null, false)));
@@ -126,6 +136,9 @@ final class AddressErasure {
     Stored row = candidate.row();
     EmailAddress mention = candidate.mention();
     if (unrecorded.contains(row.report().orderNumber())) {
+      if (mention == null && mayBeAnotherCustomers(row)) {
+        return changes.blank(row, "failed"); // so that a person notices it
+      }
       EmailAddress current = correctedTo.get(row.report().orderNumber());
       return (request.formerOnly() && current != null)
           ? (mention == null
@@ -157,6 +170,14 @@ final class AddressErasure {
     return (owner != null && !row.isDone() && !row.is("email"))
         ? changes.blank(row, "failed")
         : changes.close(row);
+  }
+
+  /** Whether no correction explains why this report of the person's order has another address. */
+  private boolean mayBeAnotherCustomers(Stored row) {
+    return row.createsOrder()
+        && !row.isDone()
+        && row.report().customer() != null
+        && !corrected.contains(row.report().orderNumber());
   }
 
   private boolean readdress(Stored row, EmailAddress former, Owner owner) {

@@ -11,6 +11,7 @@ import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
 import id.kabar.orders.shopoutbox.table.Payload;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -97,23 +98,23 @@ public record ExpiredAddresses(JdbcClient kabar, Reports reports) {
     return kabar.sql(RowErasureSql.EXPIRED).query(Entry.class).list();
   }
 
-  /** The numbers of the orders that only a digest connects to the erased person. */
-  Set<String> ordersOf(AddressErasure.Request erasure, List<Stored> unfinished) {
+  /** The rows that only a digest connects to the erased person. */
+  List<Entry> of(AddressErasure.Request erasure, List<Stored> unfinished) {
     var query =
         kabar
             .sql(RowErasureSql.EXPIRED_OF_ERASURE)
             .param("id", erasure.id())
             .param("formerOnly", erasure.formerOnly());
-    Set<String> numbers = new HashSet<>();
+    List<Entry> found = new ArrayList<>();
     for (Entry entry : query.query(Entry.class).list()) {
       if (unfinished.stream().anyMatch(entry::isSupersededBy)) {
         // This pass may blank the newer payload, and the next would then trust the digest.
         kabar.sql(RowErasureSql.DELETE_EXPIRED).param(entry.rowKey()).update();
       } else {
-        numbers.add(entry.orderNumber());
+        found.add(entry);
       }
     }
-    return numbers;
+    return found;
   }
 
   String[] digestsOf(EmailAddress address) {

@@ -71,6 +71,20 @@ interface ErasureContract extends ShopOutboxSteps {
   }
 
   @Test
+  default void erasureFailsAnotherCustomersReportOfAnUnknownOrder() {
+    insert("payment", "A", PAID.replace("ani", prefix() + "x"));
+    insert("payment", "A", PAID);
+
+    erase(kabar(), false);
+
+    assertThat(column("status")).containsExactly("done", "failed");
+    assertThat(column("payload")).containsOnlyNulls();
+    outbox().retry(2, json("A", PAID));
+    drain();
+    assertThat(recipients("A")).containsExactly("ani");
+  }
+
+  @Test
   default void erasureCoversAFailedFirstReportThatWasCorrectedButNoLaterOne() {
     insert("payment", "A", PAID.replace("ani", "typo").replace("100", "-1"));
     insert("order", "A", PAID.replace("ani", "budi"));

@@ -30,6 +30,7 @@ interface ExpiredAddressContract extends ShopOutboxSteps {
     erase(kabar(), formerOnly);
 
     assertThat(column("payload")).containsExactly(null, null, null, json("B", SHIPMENT));
+    assertThat(column("status")).containsExactly("done", "failed", "done", "waiting");
     assertThat(ordersWithADigest()).containsExactly(prefix() + "B");
   }
 
@@ -40,6 +41,17 @@ interface ExpiredAddressContract extends ShopOutboxSteps {
     insert("shipment", "A", SHIPMENT);
 
     erase(kabar(), true);
+
+    assertThat(column("payload")).containsOnlyNulls();
+  }
+
+  @Test
+  default void expiredAddressAlsoCoversANewReportWithoutAnAddress() {
+    insertInvalid("payment", "A", prefix() + "x@example.com");
+    expirePayloads();
+    insert("payment", "A", SHIPMENT);
+
+    erase(kabar(), false);
 
     assertThat(column("payload")).containsOnlyNulls();
   }
