@@ -148,7 +148,7 @@ interface ExpiredAddressContract extends ShopOutboxSteps {
   }
 
   private void insertInvalid(String type, String order, String address) {
-    insert(type, order, PAID.replace("ani@example.com", address).replace("100", "-1"));
+    insert(type, order, PAID.replace("100", "-1").replace("ani@example.com", address));
     assertThat(drain()).endsWith("failed");
   }
 
