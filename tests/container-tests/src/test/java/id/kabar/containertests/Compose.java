@@ -1,7 +1,7 @@
 package id.kabar.containertests;
 
 import id.kabar.faulttesting.history.History;
-import id.kabar.faulttesting.history.HistoryCheck;
+import id.kabar.faulttesting.history.Observation;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.servers.Java;
@@ -207,7 +207,7 @@ final class Compose implements AutoCloseable {
 
   /** Everything all parties have to say, judged by the promises. */
   Verdict verdict() {
-    return HistoryCheck.judge(history());
+    return Observation.of(this::history, notificationService()).verdict();
   }
 
   History history() {
@@ -220,7 +220,7 @@ final class Compose implements AutoCloseable {
             setting("POSTGRES_PASSWORD"),
             "localhost:" + setting("KAFKA_PORT"),
             emailStub());
-    return sources.read(sources.inbox());
+    return sources.read();
   }
 
   @Override

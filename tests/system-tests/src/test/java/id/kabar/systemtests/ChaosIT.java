@@ -1,5 +1,6 @@
 package id.kabar.systemtests;
 
+import static id.kabar.systemtests.Kabar.NOTIFICATION;
 import static id.kabar.systemtests.Kabar.RELAY;
 import static id.kabar.systemtests.Script.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +9,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import id.kabar.systemtests.Script.Run;
 import id.kabar.testservers.OnlyInProof;
 import java.nio.file.Files;
+import java.time.Instant;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +83,40 @@ class ChaosIT {
     assertThat(run.code()).as(run.output()).isEqualTo(1);
     assertThat(run.output())
         .contains("MAILED_TWICE (K-3)", "guarantees are violated", "FAIL email-resets on local");
+  }
+
+  @Test
+  void checkWaitsForTheCallsThatKabarRepeats(Kabar kabar) throws Exception {
+    Run run = chaos(kabar, "email-slow", "2");
+
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output()).contains("Effect: requests were repeated", "PASS email-slow");
+  }
+
+  /** The pause keeps the email between its lost response and its repeat. */
+  @Test
+  void checkDoesNotPassBeforeADuplicate(Kabar kabar) throws Exception {
+    String since = "--since=" + Instant.now();
+    Map<String, Object> reason = Map.of("reason", "test");
+    kabar.letTheProviderIgnoreKeys(true);
+    kabar
+        .provider()
+        .breaks("{\"mode\": \"delay\", \"delayMillis\": 4000, \"afterAccepting\": true}");
+    String event = kabar.eventOf(kabar.shop().buy());
+    kabar.awaitEmail(event);
+    kabar.operate(NOTIFICATION, "/provider/pause", reason);
+    kabar.awaitState(event, "UNSENT");
+    kabar.provider().works();
+
+    Run early = Script.run(kabar, "./kabar", "check", since, "--timeout=0");
+    kabar.operate(NOTIFICATION, "/provider/resume", reason);
+    Run atRest = Script.run(kabar, "./kabar", "check", since);
+    kabar.letTheProviderIgnoreKeys(false);
+
+    assertThat(early.code()).as(early.output()).isEqualTo(1);
+    assertThat(early.output()).contains("1 emails: 1 sent", "the stack is not at rest");
+    assertThat(atRest.code()).as(atRest.output()).isEqualTo(1);
+    assertThat(atRest.output()).contains("MAILED_TWICE");
   }
 
   static Stream<Arguments> effects() {

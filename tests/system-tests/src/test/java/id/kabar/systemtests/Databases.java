@@ -185,6 +185,10 @@ record Databases(Sources sources) {
         """);
   }
 
+  boolean inboxIsEmpty() {
+    return number(sources.notifications(), "select count(*) from inbox") == 0;
+  }
+
   /** Dead letters whose reason or headers tell a text. */
   long deadLettersThatTell(String text) {
     return number(

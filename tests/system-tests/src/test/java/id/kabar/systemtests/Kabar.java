@@ -303,6 +303,7 @@ final class Kabar implements AutoCloseable {
   Verdict settle() {
     heal();
     awaitConsumed();
+    patiently("the replays have ended").pollDelay(Duration.ZERO).until(databases::inboxIsEmpty);
     History history = history();
     Verdict verdict = HistoryCheck.judge(history);
     assertThat(verdict.violations()).as("%s", verdict).isEmpty();

@@ -9,6 +9,7 @@ import id.kabar.faulttesting.history.Fact.Run;
 import id.kabar.faulttesting.history.Fact.Sample;
 import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.HistoryCheck;
+import id.kabar.faulttesting.history.Observation;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Topics;
 import id.kabar.faulttesting.history.Verdict;
@@ -181,13 +182,13 @@ public final class Experiment {
         if (ShopDatabase.of(stack).hasWaitingRows()) {
           continue;
         }
-        History history = history();
-        if (HistoryCheck.judge(history).isAtRest()) {
+        Observation now = observe();
+        if (now.verdict().isDrained()) {
           drained = drained == null ? Duration.ofNanos(System.nanoTime() - healed) : drained;
-          open = history.all(DeadLetter.class).stream().anyMatch(it -> it.is("OPEN"));
+          open = now.history().all(DeadLetter.class).stream().anyMatch(it -> it.is("OPEN"));
           int replayed = open ? replay() : 0;
           sent += replayed;
-          emptyReplays = replayed == 0 ? emptyReplays + 1 : 0;
+          emptyReplays = replayed == 0 && now.verdict().isAtRest() ? emptyReplays + 1 : 0;
         }
       } catch (ServerFailed | KafkaException notYet) {
         live.accept("  (a service is not available yet: %s)".formatted(notYet.getMessage()));
@@ -209,7 +210,7 @@ public final class Experiment {
   }
 
   private Verdict judge(Run run) {
-    History history = history().with(notes).with(List.of(run));
+    History history = observe().history().with(notes).with(List.of(run));
     Path file = stack.home().resolve("history.jsonl");
     try {
       history.write(file);
@@ -226,9 +227,8 @@ public final class Experiment {
     return verdict;
   }
 
-  private History history() {
-    Sources sources = Sources.of(stack);
-    return sources.read(sources.inbox());
+  private Observation observe() {
+    return Observation.of(Sources.of(stack)::read, operator());
   }
 
   /**

@@ -4,6 +4,7 @@ import id.kabar.faulttesting.history.Fact.Delivery;
 import id.kabar.faulttesting.history.Figures;
 import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.HistoryCheck;
+import id.kabar.faulttesting.history.Observation;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.command.LocalDeploymentOption;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
     name = "check",
     description = {
       "Verify that each email was sent once and in order.",
-      "Waits until all events are processed, then compares the databases, Kafka and the email stub. The stub keeps about 250,000 emails; exclude older orders with --since."
+      "Waits until Kabar has no call left to make or repeat, then compares the databases, Kafka and the email stub. The stub keeps about 250,000 emails; exclude older orders with --since."
     })
 public final class Check implements Callable<Integer> {
 
@@ -120,9 +121,12 @@ public final class Check implements Callable<Integer> {
     while (true) {
       boolean late = System.nanoTime() - begun > timeoutSeconds * 1e9;
       try {
-        History facts = read(sources);
-        Verdict verdict = HistoryCheck.judge(facts);
-        List<String> missing = missing(verdict, facts);
+        Observation stack =
+            allowInFlight
+                ? Observation.of(read(sources))
+                : Observation.of(() -> read(sources), operator);
+        Verdict verdict = stack.verdict();
+        List<String> missing = missing(verdict);
         boolean lasts = verdict.isAtRest() && !verdict.isClean() && verdict.equals(before);
         if (missing.isEmpty() || lasts || late) {
           if (missing.isEmpty()) {
@@ -134,7 +138,10 @@ public final class Check implements Callable<Integer> {
           }
           return missing.isEmpty() ? 0 : 1;
         }
-        if (replay && verdict.isAtRest() && verdict.figures().deadLettered() > 0) {
+        Figures figures = verdict.figures();
+        if (replay
+            && verdict.isDrained()
+            && figures.deadLettered() + figures.awaitingReplay() > 0) {
           operator.post("/dead-letters/replay", Map.of("since", since));
         }
         before = verdict;
@@ -163,7 +170,7 @@ public final class Check implements Callable<Integer> {
   }
 
   /** Describes each expectation that is not met. */
-  private List<String> missing(Verdict verdict, History facts) {
+  private List<String> missing(Verdict verdict) {
     Figures figures = verdict.figures();
     List<String> missing = new ArrayList<>();
     if (!verdict.isClean()) {
@@ -171,8 +178,7 @@ public final class Check implements Callable<Integer> {
     }
     if (!allowInFlight && !verdict.isAtRest()) {
       missing.add(
-          "%s emails are still pending and %s in flight"
-              .formatted(figures.pending(), figures.sending()));
+          "the stack is not at rest; raise --timeout, or find the cause with `./kabar doctor`");
     }
     if (figures.payments() < payments) {
       missing.add(
@@ -183,10 +189,6 @@ public final class Check implements Callable<Integer> {
           "found %s duplicate records, expected at least %s"
               .formatted(figures.duplicates(), duplicates));
     }
-    // A duplicate that has not been processed could still cause a second email.
-    if (duplicates > 0 && !allowInFlight && facts.hasQueuedEvents()) {
-      missing.add("some records have not been processed");
-    }
     int expected = figures.emails() - (allMailed ? 0 : figures.withheld());
     if ((allMailed || replay) && figures.mailed() < expected) {
       missing.add("%s of %s emails were sent".formatted(figures.mailed(), expected));
@@ -194,7 +196,7 @@ public final class Check implements Callable<Integer> {
     return missing;
   }
 
-  /** These counts are final once all emails are sent, so there is nothing to wait for. */
+  /** These counts are final once the stack is at rest, so there is nothing to wait for. */
   private List<String> missingEffects(Figures figures, ServiceClient operator) {
     List<String> missing = new ArrayList<>();
     if (figures.repeatedCalls() < duplicateRequests) {

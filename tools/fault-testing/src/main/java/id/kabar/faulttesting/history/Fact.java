@@ -38,6 +38,7 @@ import tools.jackson.databind.annotation.JsonSerialize;
   @JsonSubTypes.Type(value = Fact.Progress.class, name = "progress"),
   @JsonSubTypes.Type(value = Fact.ProcessedEvent.class, name = "processed"),
   @JsonSubTypes.Type(value = Fact.DeadLetter.class, name = "dead-letter"),
+  @JsonSubTypes.Type(value = Fact.AwaitedReplay.class, name = "awaited-replay"),
   @JsonSubTypes.Type(value = Fact.Delivery.class, name = "delivery"),
   @JsonSubTypes.Type(value = Fact.OrderChange.class, name = "change"),
   @JsonSubTypes.Type(value = Fact.StoredEvent.class, name = "stored-event"),
@@ -63,6 +64,7 @@ public sealed interface Fact {
               Stream.of(it.eventId(), it.key, it.headers.get("dead-letter-event-id"));
           case ProcessedEvent it -> Stream.of(it.eventId);
           case DeadLetter it -> Stream.ofNullable(it.eventId);
+          case AwaitedReplay it -> Stream.of(it.eventId);
           case Delivery it -> Stream.of(it.key);
           case OrderChange it -> Stream.of(it.eventId, it.orderId);
           case StoredEvent it -> Stream.of(it.eventId, it.orderId);
@@ -321,6 +323,9 @@ public sealed interface Fact {
       return state.equals(wanted);
     }
   }
+
+  /** The provider accepted this email, but Kabar will replay its dead letter automatically. */
+  record AwaitedReplay(String eventId) implements Fact {}
 
   /**
    * What the provider did under one idempotency key. A key has several where the provider was

@@ -4,6 +4,7 @@ import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
+import id.kabar.faulttesting.history.Fact.AwaitedReplay;
 import id.kabar.faulttesting.history.Fact.Delivery;
 import id.kabar.faulttesting.history.Fact.Order;
 import id.kabar.faulttesting.history.Fact.OutboxEvent;
@@ -25,6 +26,8 @@ import java.util.function.Predicate;
  * @param sending claimed by a consumer that has not finished
  * @param repeatedCalls duplicate requests that the provider recognized
  * @param unpublished events in the outbox that are not parked
+ * @param queued emails in the inbox or unread in Kafka, even if the provider has accepted them
+ * @param awaitingReplay accepted emails whose dead letters Kabar will replay automatically
  */
 public record Figures(
     int orders,
@@ -41,7 +44,9 @@ public record Figures(
     int deadLetters,
     int sending,
     int repeatedCalls,
-    int unpublished) {
+    int unpublished,
+    int queued,
+    int awaitingReplay) {
 
   static Figures of(History history) {
     List<Order> orders = history.all(Order.class);
@@ -52,14 +57,15 @@ public record Figures(
             .filter(
                 it -> it.topic().equals(History.TOPIC) || it.topic().equals(History.EVENTS_TOPIC))
             .toList();
+    List<String> emails = List.copyOf(EmailState.expectedEmails(history));
     Map<EmailState, Long> states =
-        EmailState.expectedEmails(history).stream()
+        emails.stream()
             .map(id -> EmailState.of(id, history))
             .collect(groupingBy(identity(), counting()));
     return new Figures(
         orders.size(),
         count(orders, Order::isPaid),
-        states.values().stream().mapToInt(Long::intValue).sum(),
+        emails.size(),
         states.getOrDefault(EmailState.MAILED, 0L).intValue(),
         states.getOrDefault(EmailState.DEAD_LETTERED, 0L).intValue(),
         states.getOrDefault(EmailState.WITHHELD, 0L).intValue(),
@@ -71,7 +77,9 @@ public record Figures(
         count(records, TopicRecord::isDeadLetter),
         count(history.all(ProcessedEvent.class), it -> it.is("SENDING")),
         history.all(Delivery.class).stream().mapToInt(Delivery::repeated).sum(),
-        count(events, it -> it.stage().is("pending")));
+        count(events, it -> it.stage().is("pending")),
+        count(emails, id -> EmailState.isQueued(id, history)),
+        history.all(AwaitedReplay.class).size());
   }
 
   private static <T> int count(List<T> all, Predicate<T> which) {

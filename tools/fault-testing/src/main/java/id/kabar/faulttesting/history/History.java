@@ -106,11 +106,6 @@ public final class History {
     return facts.stream().filter(story::contains).toList();
   }
 
-  /** Whether an event or its duplicate is still unread in Kafka or waits in the inbox. */
-  public boolean hasQueuedEvents() {
-    return EmailState.expectedEmails(this).stream().anyMatch(id -> EmailState.isQueued(id, this));
-  }
-
   /**
    * The part that belongs to orders and standalone emails created since then, without what was
    * planted on purpose: a provider with a short memory has forgotten the emails of earlier days.

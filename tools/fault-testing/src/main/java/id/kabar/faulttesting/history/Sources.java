@@ -189,6 +189,11 @@ public record Sources(
     }
   }
 
+  /** Reads the provider first, so that each of its emails is older than the rows. */
+  public History read() {
+    return read(inbox());
+  }
+
   /**
    * Reads everything but the provider, which may be unavailable.
    *
@@ -215,8 +220,12 @@ public record Sources(
           .forEach(
               (where, next) ->
                   facts.addFirst(new Fact.Progress(where.topic(), where.partition(), next)));
+      // In one snapshot, so that an email is not missed while a replay moves it to the inbox.
+      notifications.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+      notifications.setAutoCommit(false);
       facts.addAll(0, rows(notifications, "processed", PROCESSED));
       facts.addAll(0, rows(notifications, "dead-letter", DEAD_LETTERS));
+      notifications.setAutoCommit(true);
       facts.addAll(0, topics.records());
       topics
           .beginnings()

@@ -33,9 +33,20 @@ public record Verdict(String run, Figures figures, List<Violation> violations) {
     return isClean() && isAtRest();
   }
 
-  /** Whether nothing is in flight any more, in whatever state it came to its end. */
+  /**
+   * Whether no email is on its way, and Kabar will not call the provider again for an accepted one.
+   * Until then, a duplicate can still follow: Kabar repeats a call whose response was lost.
+   */
   public boolean isAtRest() {
-    return figures.pending() == 0 && figures.sending() == 0 && figures.unpublished() == 0;
+    return isDrained() && figures.awaitingReplay() == 0;
+  }
+
+  /** Whether the outbox, the topics and the inbox hold no work. Dead letters may remain. */
+  public boolean isDrained() {
+    return figures.pending() == 0
+        && figures.sending() == 0
+        && figures.unpublished() == 0
+        && figures.queued() == 0;
   }
 
   @Override
@@ -43,6 +54,14 @@ public record Verdict(String run, Figures figures, List<Violation> violations) {
     StringBuilder text = new StringBuilder(run).append("History check: ");
     text.append(isClean() ? "clean" : violations.size() + " violations").append('\n');
     text.append(figures.toString().indent(2));
+    if (!isAtRest()) {
+      text.append(
+          "  Not at rest: %s events in the outbox, %s emails in Kafka or the inbox, %s accepted emails awaiting an automatic replay\n"
+              .formatted(
+                  figures.unpublished() + figures.parked(),
+                  figures.queued(),
+                  figures.awaitingReplay()));
+    }
     violations.stream()
         .collect(groupingBy(Violation::kind, TreeMap::new, toList()))
         .forEach((kind, all) -> text.append(summary(kind, all)));

@@ -34,6 +34,7 @@ class EmailCheckTest {
     past.consumersAreAt(History.EVENTS_TOPIC, 0);
     assertThat(past.judge().figures().pending()).isOne();
     past.mailed("r");
+    past.consumersAreAt(History.EVENTS_TOPIC, 1);
     assertThat(past.judge().isCleanAndAtRest()).isTrue();
     assertThat(past.judge().figures().mailed()).isEqualTo(2);
   }

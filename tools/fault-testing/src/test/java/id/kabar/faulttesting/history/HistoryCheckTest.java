@@ -192,7 +192,7 @@ class HistoryCheckTest {
     assertThat(verdict.violations()).isEmpty();
     assertThat(verdict.isCleanAndAtRest()).isFalse();
     assertThat(verdict.figures())
-        .isEqualTo(new Figures(4, 4, 4, 1, 0, 0, 3, 0, 1, 2, 0, 0, 0, 0, 1));
+        .isEqualTo(new Figures(4, 4, 4, 1, 0, 0, 3, 0, 1, 2, 0, 0, 0, 0, 1, 1, 0));
   }
 
   @Test
