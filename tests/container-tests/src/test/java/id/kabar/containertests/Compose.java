@@ -140,6 +140,12 @@ final class Compose implements AutoCloseable {
         "env", "COMPOSE_PROJECT_NAME=" + project, "sh", "-c", script, "chaos/experiment");
   }
 
+  /** A shell in which the kabar command and the scripts find this stack. */
+  Shell shell() {
+    return new Shell(
+        List.of("COMPOSE_PROJECT_NAME=" + project, "COMPOSE_ENV_FILES=" + settingsFile));
+  }
+
   /**
    * Runs a script of the checkout on this stack as on a machine without Java. An empty folder hides
    * the installed JDKs from that script alone.

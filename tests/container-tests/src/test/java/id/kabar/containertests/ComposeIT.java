@@ -304,6 +304,14 @@ class ComposeIT {
   }
 
   @Test
+  void demoTopicAndPsqlWorkAsOnTheLocalStack() {
+    var commands = new SameCommands(stack.shell(), "compose");
+
+    commands.assertDemoPaysAnOrderThatTopicShows();
+    commands.assertPsqlOpensEachDatabaseAsItsOwner();
+  }
+
+  @Test
   void guideNamesOneRelayToKill() {
     String name = Checkout.lineOf("docs/guides/run-kabar.md", "docker kill ").split(" ", -1)[2];
 

@@ -44,7 +44,16 @@ class TargetGuardTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"pay", "demo", "kill kafka", "down --wipe", "stub reset", "check", "psql orders"})
+      strings = {
+        "pay",
+        "demo",
+        "kill kafka",
+        "down --wipe",
+        "stub reset",
+        "check",
+        "psql orders",
+        "topic order.paid --on compose"
+      })
   void demoAndFaultCommandsRejectAServerFolder(String command) throws IOException {
     CommandRun run = inServerFolder(command);
 

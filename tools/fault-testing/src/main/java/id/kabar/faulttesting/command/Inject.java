@@ -48,8 +48,7 @@ public final class Inject {
               description = "Published at or after this time: " + PointInTime.EXAMPLES + ".")
           Instant since) {
     try (LocalDeployment deployment = on.localDeployment()) {
-      String kafka =
-          deployment.endpoints().kafka(); // asked once: a cluster's port is forwarded for it
+      String kafka = deployment.kafka(); // asked once: a cluster's port is forwarded for it
       List<TopicRecord> all;
       try (Topics topics = new Topics(kafka)) {
         all = topics.records();
@@ -79,7 +78,7 @@ public final class Inject {
               description = "Number of records (default: ${DEFAULT-VALUE}).")
           int count) {
     try (LocalDeployment deployment = on.localDeployment()) {
-      write(deployment.endpoints().kafka(), IntStream.range(0, count).mapToObj(Inject::unreadable));
+      write(deployment.kafka(), IntStream.range(0, count).mapToObj(Inject::unreadable));
       Terminal.info("Published %s malformed records.", count);
     }
   }
@@ -90,7 +89,7 @@ public final class Inject {
   void dropRecords(@Mixin LocalDeploymentOption on, @Mixin Confirmation confirmation) {
     confirmation.require();
     try (LocalDeployment deployment = on.localDeployment()) {
-      RecordLoss.dropAll(deployment.endpoints().kafka());
+      RecordLoss.dropAll(deployment.kafka());
       Terminal.info("Deleted all records of the event topics.");
     }
   }

@@ -8,6 +8,7 @@ import id.kabar.faulttesting.history.Fact.RequestedEmail;
 import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.deployment.Endpoints;
+import id.kabar.localstack.deployment.StackDeployment;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.net.URI;
@@ -153,7 +154,7 @@ public record Sources(
 
   /** Those of a local stack. */
   public static Sources of(LocalStack stack) {
-    return of(Endpoints.of(stack));
+    return of(new StackDeployment(stack).endpoints());
   }
 
   public static Sources of(Endpoints endpoints) {

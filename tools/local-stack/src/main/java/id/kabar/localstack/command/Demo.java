@@ -1,8 +1,7 @@
 package id.kabar.localstack.command;
 
-import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.TopicReader;
-import id.kabar.localstack.deployment.StackDeployment;
+import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.operatorcli.output.Terminal;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +16,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "demo",
@@ -28,7 +27,7 @@ import picocli.CommandLine.ParentCommand;
     })
 final class Demo implements Callable<Integer> {
 
-  @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
+  @Mixin private LocalDeploymentOption on = new LocalDeploymentOption();
 
   @Option(names = "--orders", description = "Number of orders (default: ${DEFAULT-VALUE}).")
   private int orders = 5;
@@ -77,12 +76,12 @@ final class Demo implements Callable<Integer> {
       throw new IllegalArgumentException(
           "--orders must be between 1 and 100000, not %s.".formatted(orders));
     }
-    LocalStack stack = kabar.runningStack();
     List<Timeline> timelines = new ArrayList<>();
-    try (TopicReader topics = new TopicReader(stack.bootstrapServers())) {
+    try (LocalDeployment deployment = on.preferringLocalStack();
+        TopicReader topics = new TopicReader(deployment.kafka())) {
       Map<TopicPartition, Long> unread = topics.ends();
       unread.keySet().removeIf(partition -> !partition.topic().equals(TopicReader.PAYMENTS_TOPIC));
-      Shop shop = new Shop(new StackDeployment(stack));
+      Shop shop = new Shop(deployment);
       Terminal.title(Timeline.ROW.formatted("ORDER", "placed", "paid", "in Kafka", "emailed"));
       for (int number = 1; number <= orders; number++) {
         Timeline timeline = follow(shop, topics, unread, number);

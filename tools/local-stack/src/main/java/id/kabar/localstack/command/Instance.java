@@ -64,6 +64,7 @@ final class Instance {
   }
 
   private LocalStack stack() {
-    return ((LocalCli) command.root().userObject()).runningStack();
+    return ((LocalCli) command.root().userObject())
+        .runningStackFor(ProcessCommand.named(command.name()));
   }
 }

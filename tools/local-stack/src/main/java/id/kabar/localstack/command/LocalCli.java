@@ -99,7 +99,7 @@ public final class LocalCli implements GlobalOptions {
           "--data or KABAR_DATA selects a local stack and cannot be combined with --on %s. Remove one of them."
               .formatted(platform));
     }
-    return new StackDeployment(runningStack());
+    return new StackDeployment(requireRunning(stack()));
   }
 
   @Override
@@ -153,9 +153,27 @@ public final class LocalCli implements GlobalOptions {
     return options.data().orElse(other);
   }
 
-  /** The stack of the chosen folder, if anything of it runs. */
-  LocalStack runningStack() {
+  /** The stack of the chosen folder, unless Kabar runs on Compose or kind instead. */
+  LocalStack stackFor(ProcessCommand command) {
     LocalStack stack = stack();
+    Optional<Platform> other = platformInsteadOf(stack);
+    if (other.isPresent()) {
+      throw new NotRunning(command.adviceFor(other.get()));
+    }
+    return stack;
+  }
+
+  private Optional<Platform> platformInsteadOf(LocalStack stack) {
+    return options.data().isPresent() || stack.isRunning()
+        ? Optional.empty()
+        : LocalDeployment.running(stack, null).stream().map(LocalDeployment::platform).findFirst();
+  }
+
+  LocalStack runningStackFor(ProcessCommand command) {
+    return requireRunning(stackFor(command));
+  }
+
+  private static LocalStack requireRunning(LocalStack stack) {
     if (!stack.isRunning()) {
       throw new NotRunning(
           "No stack is running in %s. `./kabar up` starts one.".formatted(stack.home()));
@@ -171,6 +189,7 @@ public final class LocalCli implements GlobalOptions {
           boolean wipe)
       throws IOException {
     LocalStack stack = stack();
+    platformInsteadOf(stack).map(ProcessCommand.DOWN::adviceFor).ifPresent(Terminal::caution);
     if (!Files.exists(stack.home())) {
       Terminal.info("There is no stack in %s.", stack.home());
       return;
@@ -247,7 +266,7 @@ public final class LocalCli implements GlobalOptions {
                   "outbox-relay or notification-service and up to 32 instances, such as outbox-relay=4.")
           Map<String, Integer> counts)
       throws IOException {
-    LocalStack stack = runningStack();
+    LocalStack stack = runningStackFor(ProcessCommand.SCALE);
     try (var _ = stack.folder().lock()) {
       counts.forEach(
           (service, count) -> {
@@ -273,7 +292,7 @@ public final class LocalCli implements GlobalOptions {
               description = "Number of lines (default: ${DEFAULT-VALUE}).")
           int lines)
       throws IOException, InterruptedException {
-    Path log = stack().folder().log(InstanceName.parse(name));
+    Path log = stackFor(ProcessCommand.LOGS).folder().log(InstanceName.parse(name));
     if (!Files.exists(log)) {
       throw new ServerFailed("%s has no log yet: %s does not exist.".formatted(name, log));
     }

@@ -1,6 +1,7 @@
 package id.kabar.localstack.command;
 
 import id.kabar.localstack.deployment.LocalDeployment;
+import id.kabar.localstack.deployment.StackDeployment;
 import id.kabar.oneserver.ServerFolder;
 import id.kabar.operatorcli.deployment.DeploymentOption;
 import java.util.Optional;
@@ -10,6 +11,12 @@ public final class LocalDeploymentOption extends DeploymentOption {
 
   Optional<ServerFolder> server() {
     return ((LocalCli) kabar()).selectedServer(platform());
+  }
+
+  /** Without {@code --on}, a running local stack wins over Compose and kind. */
+  LocalDeployment preferringLocalStack() {
+    var local = new StackDeployment(((LocalCli) kabar()).stack());
+    return platform() == null && local.runs() ? local : localDeployment();
   }
 
   public LocalDeployment localDeployment() {

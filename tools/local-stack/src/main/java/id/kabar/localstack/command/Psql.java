@@ -3,8 +3,8 @@ package id.kabar.localstack.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.localstack.LocalStack;
-import id.kabar.localstack.Service;
+import id.kabar.localstack.deployment.LocalDeployment;
+import id.kabar.operatorcli.deployment.Platform;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Programs;
@@ -25,9 +25,9 @@ import java.util.Scanner;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "psql",
@@ -42,7 +42,7 @@ final class Psql implements Callable<Integer> {
           "orders", "order_service", "notifications", "notification_service", "shop", "postgres");
   private static final int MOST_ROWS = 1_000;
 
-  @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
+  @Mixin private LocalDeploymentOption on = new LocalDeploymentOption();
 
   @Parameters(paramLabel = "orders|notifications|shop", description = "Database name.")
   private String database = "";
@@ -62,29 +62,34 @@ final class Psql implements Callable<Integer> {
       throw new IllegalArgumentException(
           "Unknown database '%s'. Available: orders, notifications, shop.".formatted(database));
     }
-    LocalStack stack = kabar.runningStack();
-    if (!builtIn && Programs.isInstalled("psql")) {
-      return psql(stack.port(Service.POSTGRES), owner);
-    }
-    try (Connection connection =
-        DriverManager.getConnection(stack.jdbcUrl(database), owner, owner)) {
-      return (sql == null ? prompt(connection) : run(connection, sql)) ? 0 : 1;
-    } catch (SQLException e) {
-      throw new ServerFailed(
-          "Cannot connect to PostgreSQL (%s). Run `./kabar start postgres` if it is down."
-              .formatted(e.getMessage()),
-          e);
+    try (LocalDeployment deployment = on.preferringLocalStack()) {
+      String url = deployment.jdbcUrl(database);
+      String password = deployment.password(database, owner);
+      if (!builtIn && Programs.isInstalled("psql")) {
+        return psql(url, owner, password);
+      }
+      try (Connection connection = DriverManager.getConnection(url, owner, password)) {
+        return (sql == null ? prompt(connection) : run(connection, sql)) ? 0 : 1;
+      } catch (SQLException e) {
+        Platform platform = deployment.platform();
+        String start = platform == Platform.LOCAL ? "./kabar start postgres" : platform.startedBy();
+        throw new ServerFailed(
+            "Cannot connect to PostgreSQL (%s). Run `%s` if it is down."
+                .formatted(e.getMessage(), start),
+            e);
+      }
     }
   }
 
-  private int psql(int port, String owner) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("psql", "-h", "localhost"));
-    command.addAll(List.of("-p", Integer.toString(port), "-U", owner, "-d", database));
+  private int psql(String url, String owner, String password)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(List.of("psql", "-U", owner, "-d", url.substring("jdbc:".length())));
     if (sql != null) {
       command.addAll(List.of("-c", sql));
     }
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    builder.environment().put("PGPASSWORD", owner);
+    builder.environment().put("PGPASSWORD", password);
     Process psql = builder.start();
     // Ctrl-C means a statement of psql's, not us: wait for it even while this JVM is asked to end.
     Thread awaitExit =

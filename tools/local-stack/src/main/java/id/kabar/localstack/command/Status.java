@@ -86,10 +86,7 @@ final class Status implements Callable<Integer> {
       return showServer(server.get());
     }
     LocalStack stack = kabar.stack();
-    if (stack.isRunning() && !on.isSelected()) {
-      return showProcesses(stack);
-    }
-    try (LocalDeployment deployment = on.localDeployment()) {
+    try (LocalDeployment deployment = on.preferringLocalStack()) {
       return deployment instanceof StackDeployment
           ? showProcesses(stack)
           : showContainers(deployment);

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparingLong;
 import static java.util.stream.Collectors.joining;
 
 import id.kabar.localstack.TopicReader;
+import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Polling;
 import java.time.Duration;
@@ -16,9 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi.Style;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 @Command(name = "topic", description = "Print a topic's records with email addresses masked.")
 final class Topic implements Runnable {
@@ -26,7 +27,7 @@ final class Topic implements Runnable {
   private static final Pattern ADDRESS =
       Pattern.compile("[^\\s\"<>,:;@\\\\]+@([^\\s\"<>,:;@\\\\]+)");
 
-  @ParentCommand private LocalCli kabar = new LocalCli(Map.of());
+  @Mixin private LocalDeploymentOption on = new LocalDeploymentOption();
 
   @Parameters(paramLabel = "TOPIC", description = "order.paid, order.events or order.paid.DLT.")
   private String topic = "";
@@ -46,7 +47,8 @@ final class Topic implements Runnable {
 
   @Override
   public void run() {
-    try (TopicReader topics = new TopicReader(kabar.runningStack().bootstrapServers())) {
+    try (LocalDeployment deployment = on.preferringLocalStack();
+        TopicReader topics = new TopicReader(deployment.kafka())) {
       Map<TopicPartition, Long> next = topics.ends();
       TreeSet<String> names = new TreeSet<>();
       next.keySet().forEach(partition -> names.add(partition.topic()));

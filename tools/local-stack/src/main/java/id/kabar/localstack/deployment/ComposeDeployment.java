@@ -2,14 +2,13 @@ package id.kabar.localstack.deployment;
 
 import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ShopDatabase;
-import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.operatorcli.deployment.Container;
 import id.kabar.operatorcli.deployment.Platform;
 import id.kabar.serviceclient.ServerFailed;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -64,21 +63,18 @@ final class ComposeDeployment implements LocalDeployment {
   }
 
   @Override
-  public Endpoints endpoints() {
-    return new Endpoints(
-        "jdbc:postgresql://%s/orders".formatted(address("orders-db", 5432)),
-        "jdbc:postgresql://%s/notifications".formatted(address("notifications-db", 5432)),
-        PostgresServer.SUPERUSER,
-        environment("orders-db", "POSTGRES_PASSWORD"),
-        address("kafka", onItsNetworks ? 9092 : 29092),
-        url(Service.EMAIL_STUB).toString());
+  public String kafka() {
+    return address("kafka", onItsNetworks ? 9092 : 29092);
   }
 
   @Override
-  public ShopDatabase shopDatabase() {
-    return new ShopDatabase(
-        "jdbc:postgresql://%s/shop".formatted(address("shop-db", 5432)),
-        environment("shop-db", "POSTGRES_PASSWORD"));
+  public String jdbcUrl(String database) {
+    return "jdbc:postgresql://%s/%s".formatted(address(database + "-db", 5432), database);
+  }
+
+  @Override
+  public String password(String database, String role) {
+    return environment(database + "-db", role.toUpperCase(Locale.ROOT) + "_PASSWORD");
   }
 
   @Override

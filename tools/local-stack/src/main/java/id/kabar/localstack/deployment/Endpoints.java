@@ -1,7 +1,5 @@
 package id.kabar.localstack.deployment;
 
-import id.kabar.localstack.LocalStack;
-import id.kabar.localstack.servers.PostgresServer;
 
 /**
  * Direct access to the servers of a deployment on this machine.
@@ -18,15 +16,4 @@ public record Endpoints(
     String user,
     String password,
     String kafka,
-    String provider) {
-
-  public static Endpoints of(LocalStack stack) {
-    return new Endpoints(
-        stack.jdbcUrl("orders"),
-        stack.jdbcUrl("notifications"),
-        PostgresServer.SUPERUSER,
-        PostgresServer.SUPERUSER,
-        stack.bootstrapServers(),
-        stack.emailStub().toString());
-  }
-}
+    String provider) {}

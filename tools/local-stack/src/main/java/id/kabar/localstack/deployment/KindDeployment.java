@@ -3,20 +3,18 @@ package id.kabar.localstack.deployment;
 import id.kabar.localstack.Checkout;
 import id.kabar.localstack.ExternalProvider;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ShopDatabase;
+import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.operatorcli.deployment.Container;
 import id.kabar.operatorcli.deployment.Health;
 import id.kabar.operatorcli.deployment.Platform;
+import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
 import java.net.URI;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,13 +22,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The cluster of k8s/kind. Two ports of its node are this machine's (cluster.yaml); kubectl
- * forwards any other until {@link #close}.
+ * The cluster of k8s/kind. Every such cluster publishes the orders API and the stub; kubectl
+ * forwards any other port until {@link #close}.
  */
 final class KindDeployment implements LocalDeployment {
 
   /** The port that the broker advertises, so the forward must use the same one. */
   private static final int KAFKA = 29092;
+
+  private static final String BROKER = "statefulset/kafka";
 
   private final Tool kubectl;
   private final int kafkaPort;
@@ -91,7 +91,7 @@ final class KindDeployment implements LocalDeployment {
         "http://localhost:"
             + (published
                 ? service.port()
-                : forward("deployment/" + service.label(), service.port())));
+                : forward("deployment/" + service.label(), Ports.free(), service.port())));
   }
 
   @Override
@@ -100,35 +100,34 @@ final class KindDeployment implements LocalDeployment {
   }
 
   @Override
-  public Endpoints endpoints() {
-    return new Endpoints(
-        jdbcUrl("orders"),
-        jdbcUrl("notifications"),
-        PostgresServer.SUPERUSER,
-        password("orders"),
-        "localhost:" + forward("statefulset/kafka", kafkaPort),
-        url(Service.EMAIL_STUB).toString());
+  public String kafka() {
+    if (isKafkaForwarded()) {
+      Terminal.caution(
+          "Another command, such as `./kabar topic -f`, forwards Kafka's port %s. Keep it running until this one ends.",
+          kafkaPort);
+    } else {
+      forward(BROKER, kafkaPort, kafkaPort);
+    }
+    return "localhost:" + kafkaPort;
   }
 
-  /** Forwards only this port, because a forward to a workload without a pod fails. */
+  private boolean isKafkaForwarded() {
+    String forward = "%s %s:%s".formatted(BROKER, kafkaPort, kafkaPort);
+    return ProcessHandle.allProcesses()
+        .filter(process -> process.info().commandLine().orElse("").endsWith(forward))
+        .anyMatch(process -> Ports.isHeldBy(new OsProcess(process), kafkaPort));
+  }
+
   @Override
-  public Connection connect(String database) throws SQLException {
-    return DriverManager.getConnection(
-        jdbcUrl(database), PostgresServer.SUPERUSER, password(database));
-  }
-
-  @Override
-  public ShopDatabase shopDatabase() {
-    return new ShopDatabase(jdbcUrl("shop"), password("shop"));
-  }
-
-  private String jdbcUrl(String database) {
-    int port = forward("statefulset/%s-db".formatted(database), 5432);
+  public String jdbcUrl(String database) {
+    int port = forward("statefulset/%s-db".formatted(database), Ports.free(), 5432);
     return "jdbc:postgresql://localhost:%s/%s".formatted(port, database);
   }
 
-  private String password(String database) {
-    return variable("statefulset/%s-db".formatted(database), "POSTGRES_PASSWORD");
+  @Override
+  public String password(String database, String role) {
+    return variable(
+        "statefulset/%s-db".formatted(database), role.toUpperCase(Locale.ROOT) + "_PASSWORD");
   }
 
   @Override
@@ -142,8 +141,7 @@ final class KindDeployment implements LocalDeployment {
   }
 
   /** The port of this machine that leads to the workload's. */
-  private int forward(String workload, int port) {
-    int here = port == kafkaPort ? kafkaPort : Ports.free();
+  private int forward(String workload, int here, int port) {
     ServerProcess forward =
         ServerProcess.of(
             "kubectl port-forward",

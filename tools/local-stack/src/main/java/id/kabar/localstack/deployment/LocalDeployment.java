@@ -1,5 +1,6 @@
 package id.kabar.localstack.deployment;
 
+import static id.kabar.localstack.servers.PostgresServer.SUPERUSER;
 import static java.util.stream.Collectors.joining;
 
 import id.kabar.localstack.Checkout;
@@ -35,15 +36,7 @@ public interface LocalDeployment extends Deployment {
    * @throws NotRunning if it does not run
    */
   static LocalDeployment find(LocalStack local, @Nullable Platform wanted) {
-    Path folder = Checkout.find().root();
-    List<LocalDeployment> running =
-        Stream.<LocalDeployment>of(
-                new StackDeployment(local),
-                new ComposeDeployment(new Tool(folder, List.of("docker"))),
-                new KindDeployment(new Tool(folder, List.of("kubectl"))))
-            .filter(deployment -> wanted == null || deployment.platform() == wanted)
-            .filter(LocalDeployment::runs)
-            .toList();
+    List<LocalDeployment> running = running(local, wanted);
     if (running.isEmpty()) {
       throw new NotRunning(
           "Kabar is not running%s. Start it with %s. For a remote deployment, use --context or the URL options in `./kabar --help`."
@@ -61,6 +54,18 @@ public interface LocalDeployment extends Deployment {
                   running.stream().map(each -> each.platform().toString()).collect(joining(", "))));
     }
     return running.getFirst();
+  }
+
+  /** Returns those that run on the selected platform, or on any if none is selected. */
+  static List<LocalDeployment> running(LocalStack local, @Nullable Platform wanted) {
+    Path folder = Checkout.find().root();
+    return Stream.<LocalDeployment>of(
+            new StackDeployment(local),
+            new ComposeDeployment(new Tool(folder, List.of("docker"))),
+            new KindDeployment(new Tool(folder, List.of("kubectl"))))
+        .filter(deployment -> wanted == null || deployment.platform() == wanted)
+        .filter(LocalDeployment::runs)
+        .toList();
   }
 
   /**
@@ -91,18 +96,34 @@ public interface LocalDeployment extends Deployment {
     return System.getenv("KABAR_TOKEN");
   }
 
-  /** The addresses of its databases, broker and stub. */
-  Endpoints endpoints();
+  /** Kafka's bootstrap servers. */
+  String kafka();
 
-  /** Connects to {@code orders} or {@code notifications}, also while other servers are down. */
+  /** The JDBC URL of {@code orders}, {@code notifications} or {@code shop}. */
+  String jdbcUrl(String database);
+
+  String password(String database, String role);
+
+  /** The addresses of its databases, broker and stub. */
+  default Endpoints endpoints() {
+    return new Endpoints(
+        jdbcUrl("orders"),
+        jdbcUrl("notifications"),
+        SUPERUSER,
+        password("orders", SUPERUSER),
+        kafka(),
+        url(Service.EMAIL_STUB).toString());
+  }
+
+  /** Connects to one database, also while other servers are down. */
   default Connection connect(String database) throws SQLException {
-    Endpoints all = endpoints();
-    String url = database.equals("orders") ? all.orders() : all.notifications();
-    return DriverManager.getConnection(url, all.user(), all.password());
+    return DriverManager.getConnection(jdbcUrl(database), SUPERUSER, password(database, SUPERUSER));
   }
 
   /** The sample database; never the database of the user's own shop. */
-  ShopDatabase shopDatabase();
+  default ShopDatabase shopDatabase() {
+    return new ShopDatabase(jdbcUrl(ShopDatabase.NAME), password(ShopDatabase.NAME, SUPERUSER));
+  }
 
   /** Whether emails go to email-stub, so that test orders cannot reach a real mailbox. */
   boolean usesStub();

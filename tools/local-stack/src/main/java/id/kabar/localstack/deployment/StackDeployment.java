@@ -2,7 +2,6 @@ package id.kabar.localstack.deployment;
 
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
-import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.ServerProcess;
 import id.kabar.operatorcli.deployment.Platform;
 import java.net.URI;
@@ -51,13 +50,18 @@ public record StackDeployment(LocalStack stack) implements LocalDeployment {
   }
 
   @Override
-  public Endpoints endpoints() {
-    return Endpoints.of(stack);
+  public String kafka() {
+    return stack.bootstrapServers();
   }
 
   @Override
-  public ShopDatabase shopDatabase() {
-    return ShopDatabase.of(stack);
+  public String jdbcUrl(String database) {
+    return stack.jdbcUrl(database);
+  }
+
+  @Override
+  public String password(String database, String role) {
+    return role;
   }
 
   @Override

@@ -37,9 +37,10 @@ class LocalDeploymentTest {
           "environment": {"OPERATOR_PASSWORD": "$$ecret"},
           "ports": [{"target": 9082, "published": "19082"}]},
         "orders-db": {
-          "environment": {"POSTGRES_PASSWORD": "master"},
+          "environment": {"POSTGRES_PASSWORD": "master", "ORDER_SERVICE_PASSWORD": "of orders"},
           "ports": [{"target": 5432, "published": "15432"}]},
         "notifications-db": {"ports": [{"target": 5432, "published": "15433"}]},
+        "shop-db": {"ports": [{"target": 5432, "published": "15434"}]},
         "kafka": {"ports": [{"target": 29092, "published": "19092"}]}
       }}
       JSON
@@ -76,6 +77,8 @@ class LocalDeploymentTest {
             deployment.url(Service.OUTBOX_RELAY)) // each of them has a port that Docker has chosen
         .isEqualTo(URI.create("http://127.0.0.1:32768"));
     assertThat(deployment.operatorPassword()).isEqualTo("$ecret");
+    assertThat(deployment.password("orders", "order_service")).isEqualTo("of orders");
+    assertThat(deployment.jdbcUrl("shop")).isEqualTo("jdbc:postgresql://localhost:15434/shop");
     assertThat(deployment.endpoints())
         .isEqualTo(
             new Endpoints(
@@ -200,6 +203,19 @@ class LocalDeploymentTest {
     await("the forwards end")
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(() -> assertThat(forwards()).noneMatch(ProcessHandle::isAlive));
+  }
+
+  @Test
+  void clusterForwardsOnlyTheServersThatAreRequested() throws IOException {
+    try (LocalDeployment deployment = new KindDeployment(fakeTool(KUBECTL), Ports.free())) {
+      deployment.kafka();
+      assertThat(deployment.jdbcUrl("shop")).endsWith("/shop");
+    }
+
+    assertThat(Files.readAllLines(folder.resolve("calls")))
+        .satisfiesExactly(
+            call -> assertThat(call).contains("statefulset/kafka"),
+            call -> assertThat(call).contains("statefulset/shop-db"));
   }
 
   @Test
