@@ -44,6 +44,11 @@ for kind in statefulset deployment; do
 done
 
 say 'ready'
+printf '\nSupport page: http://localhost:9082/ (user operator, password operator)\n'
+docker port kabar-control-plane 30082/tcp >/dev/null 2>&1 || cat <<'TEXT'
+This cluster was created without that port, so forward it first:
+  kubectl --context kind-kabar -n kabar-demo port-forward service/notification-service 9082
+TEXT
 cat <<'TEXT'
 
 Place an order, pay it, and see its email:

@@ -11,6 +11,7 @@ resources:
   - shop-db.yaml
   - kafka.yaml
   - email-stub.yaml
+  - support-page.yaml
   - network-policies.yaml
 labels:
   - pairs:

@@ -133,7 +133,8 @@ kind() {
     'get clusters') [ ! -d "$cluster" ] || cat "$cluster/name" ;;
     'create cluster')
       mkdir "$cluster" || fail 'the cluster exists'
-      sed -n 's/^name: //p' "$(option --config "$@")" >"$cluster/name" ;;
+      sed -n 's/^name: //p' "$(option --config "$@")" >"$cluster/name"
+      cp "$(option --config "$@")" "$cluster/config" ;;
     'delete cluster') [ "$(option --name "$@")" != "$(<"$cluster/name")" ] || rm -r "$cluster" ;;
     'load docker-image')
       [ "$(option --name "$@")" = "$(<"$cluster/name")" ] || fail 'no such cluster'
@@ -150,6 +151,7 @@ docker() {
     info) [ ! -f "$SIMULATION/no-engine" ] ;;
     'compose build'*) cp "$SIMULATION/sources" "$SIMULATION/build" ;;
     'compose config --images') cat "$SIMULATION/compose-images" ;;
+    'port '*) [ "$2" = "$(<"$cluster/name")-control-plane" ] && grep "containerPort: ${3%/tcp}," "$cluster/config" ;;
     'exec '*)
       [ -d "$cluster/nodes/$2" ] || fail "No such container: $2"
       NODE=$cluster/nodes/$2 PATH=$SIMULATION/node-bin:$PATH "${@:3}" ;;

@@ -32,7 +32,12 @@ class KindScriptsTest {
 
   @Test
   void upWaitsUntilEveryWorkloadRunsTheCurrentSources() {
-    assertThat(succeeded(UP)).contains("localhost:8080/orders", "k8s/kind/down.sh");
+    assertThat(succeeded(UP))
+        .contains(
+            "localhost:8080/orders",
+            "localhost:9082/ (user operator, password operator)",
+            "k8s/kind/down.sh")
+        .doesNotContain("port-forward");
 
     assertAllRun("first");
   }
@@ -45,6 +50,14 @@ class KindScriptsTest {
     succeeded(UP);
 
     assertAllRun("second");
+  }
+
+  @Test
+  void upPrintsTheForwardForAClusterWithoutTheSupportPagesPort() {
+    succeeded(UP);
+    cluster.removePortMappings();
+
+    assertThat(succeeded(UP)).contains("port-forward service/notification-service 9082");
   }
 
   @Test

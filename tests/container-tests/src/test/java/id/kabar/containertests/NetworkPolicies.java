@@ -20,6 +20,11 @@ record NetworkPolicies(Manifests manifests) {
             to, "Ingress", "ingress", rule -> hasPort(rule, port) && hasPeer(rule, "from", from));
   }
 
+  /** Whether any source may connect, as the traffic of a node port requires. */
+  boolean allowFromAnywhere(Workload to, int port) {
+    return allowed(to, "Ingress", "ingress", rule -> hasPort(rule, port) && !rule.has("from"));
+  }
+
   /** The ports of addresses outside the cluster that these pods may connect to. */
   Set<Integer> portsLeadingOut(Workload from) {
     return rules(policies(from, "Egress"), "egress")

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -49,6 +50,29 @@ class NetworkPoliciesTest {
             .isEqualTo(reached.contains(to.name()));
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"order-service, 8080", "email-stub, 8089", "notification-service, 9082"})
+  void demoPublishesThePortOnLoopbackAndAdmitsItsTraffic(String service, int port) {
+    Manifests kind = Manifests.rendered(Manifests.KIND);
+    int nodePort = kind.get("Service", service).requiredAt("/spec/ports/0/nodePort").asInt();
+
+    assertThat(Checkout.read("k8s/kind/cluster.yaml"))
+        .contains(
+            "containerPort: %s, hostPort: %s, listenAddress: 127.0.0.1".formatted(nodePort, port));
+    assertThat(new NetworkPolicies(kind).allowFromAnywhere(kind.workload(service), port)).isTrue();
+  }
+
+  @Test
+  void productionKeepsTheSupportPageClosed() {
+    Manifests production = Manifests.rendered(Manifests.PRODUCTION);
+    Workload service = production.workload("notification-service");
+
+    assertThat(new NetworkPolicies(production).allowFromAnywhere(service, 9082)).isFalse();
+    assertThat(production.ofKind("Service"))
+        .extracting(Manifests::nameOf)
+        .doesNotContain(service.name());
   }
 
   @Test

@@ -111,6 +111,10 @@ final class SimulatedCluster {
     write("sources", version);
   }
 
+  void removePortMappings() {
+    write("cluster/config", "");
+  }
+
   void stopDocker() {
     write("no-engine", "");
   }
