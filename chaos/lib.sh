@@ -289,6 +289,8 @@ kill_pod() { # with a timeout of 0, containerd sends only SIGKILL and waits for 
 
 remove_pod() { # SERVICE: the kubelet would restart the container. Scaling down removes the pod with the lowest cost.
   k annotate "pod/$pod" --overwrite controller.kubernetes.io/pod-deletion-cost=-1 >/dev/null
+  # A broker that the kubelet has just restarted misses SIGTERM, and would use up its grace period of a minute.
+  [ "$1" != kafka ] || k delete "pod/$pod" --now --wait=false >/dev/null
   k scale "$(workload "$1")" --replicas $((replicas - 1))
   k wait "pod/$pod" --for delete --timeout 180s
 }

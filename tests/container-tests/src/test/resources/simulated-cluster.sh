@@ -227,6 +227,7 @@ kubectl() {
     'annotate pod/'*)
       [[ ${*: -1} = controller.kubernetes.io/pod-deletion-cost=-* ]] || fail "kubectl $* is not simulated"
       folder=$(pod "$2") && touch "$folder/negative-cost" ;;
+    'delete pod/'*) folder=$(pod "$2") && end_container "$(container_of "$folder")" SIGTERM 143 ;;
     'scale '*) folder=$(workload "$2") && scale "$folder" "$(option --replicas "$@")" ;;
     'rollout restart')
       for each in "${@:3}"; do folder=$(workload "$each") && start_pods "$folder"; done ;;
