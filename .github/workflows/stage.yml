@@ -17,7 +17,7 @@ jobs:
     timeout-minutes: 90
     # The tests' external programs are packages of Debian 12. Stages that need Docker run on the runner itself.
     container:
-      image: ${{ !contains(fromJSON('["containers", "release", "prove:containers", "prove:training", "prove:one-server"]'), inputs.stage) && 'buildpack-deps:bookworm' || '' }}
+      image: ${{ !contains(fromJSON('["containers", "release", "prove:containers", "prove:kind", "prove:training", "prove:one-server"]'), inputs.stage) && 'buildpack-deps:bookworm' || '' }}
       # As root, the embedded PostgreSQL needs a user namespace. The init process reaps the processes that tests kill.
       options: --privileged --init --shm-size 2g
     env:

@@ -97,6 +97,11 @@ final class Compose implements AutoCloseable {
     override("optimizing-compiler.yaml");
   }
 
+  /** From the next {@link #up} on, nothing overrides compose.yaml. */
+  void startAsDelivered() {
+    files = List.of();
+  }
+
   private void override(String file) {
     files =
         List.of("--file=compose.yaml", "--file=tests/container-tests/src/test/resources/" + file);

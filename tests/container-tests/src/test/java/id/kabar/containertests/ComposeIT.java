@@ -312,6 +312,17 @@ class ComposeIT {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // it leaves malformed records in the history
+  @OnlyInProof(name = "containers", coveredBy = "ChaosIT")
+  void everyChaosScriptPasses() {
+    stack.startAsDelivered();
+    stack.run(List.of("down", "--volumes", "--timeout", "0"));
+    stack.up();
+
+    new SameCommands(stack.shell(), "compose").assertEveryChaosScriptPasses();
+  }
+
+  @Test
   void guideNamesOneRelayToKill() {
     String name = Checkout.lineOf("docs/guides/run-kabar.md", "docker kill ").split(" ", -1)[2];
 

@@ -1,6 +1,7 @@
 package id.kabar.containertests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import id.kabar.containertests.SimulatedCluster.State;
 import id.kabar.serviceclient.Programs;
@@ -76,6 +77,20 @@ class KindScriptsTest {
     assertThat(failed(UP))
         .contains("Pending", "Insufficient cpu")
         .containsPattern("up.sh: statefulset/\\S+ is not ready");
+  }
+
+  @Test
+  void proofRemovesOnlyItsOwnCluster() {
+    try (var _ = new KindCluster(cluster.shell())) {
+      succeeded(UP);
+
+      assertThatIllegalStateException()
+          .isThrownBy(() -> new KindCluster(cluster.shell()))
+          .withMessageContaining("k8s/kind/down.sh");
+      assertThat(cluster.exists()).isTrue();
+    }
+
+    assertThat(cluster.exists()).isFalse();
   }
 
   @Test

@@ -31,6 +31,14 @@ record SameCommands(Shell shell, String platform) {
                 assertThat(run("./kabar psql " + database + query)).contains(session));
   }
 
+  void assertEveryChaosScriptPasses() {
+    String output = run("chaos/all");
+
+    System.out.println(output);
+    assertThat(output).contains("\n0 failed.", "PASS all on " + platform);
+    assertThat(run("./kabar topic order.paid.DLT")).contains("dead-letter-cause=POISON");
+  }
+
   private String run(String command) {
     return shell.run(command + " --on " + platform);
   }

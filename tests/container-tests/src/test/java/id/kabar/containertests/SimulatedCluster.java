@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -93,18 +94,18 @@ final class SimulatedCluster {
 
   /** Runs a shell command in the checkout. No real Docker or cluster is on its PATH. */
   Programs.Result run(String command) {
-    return Programs.run(
-        Checkout.ROOT,
+    List<String> line = new ArrayList<>(shell().line(command));
+    line.add("chaos/experiment");
+    return Programs.run(Checkout.ROOT, line);
+  }
+
+  Shell shell() {
+    return new Shell(
         List.of(
-            "env",
             "PATH=" + folder.resolve("bin"),
             "SIMULATION=" + folder,
             "CHECKED_COMMANDS=" + checkedCommands,
-            "REAL_KUBECTL=" + ExternalProgram.require("kubectl"),
-            "sh",
-            "-c",
-            command,
-            "chaos/experiment"));
+            "REAL_KUBECTL=" + ExternalProgram.require("kubectl")));
   }
 
   void changeSources(String version) {

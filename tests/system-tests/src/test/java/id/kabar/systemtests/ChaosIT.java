@@ -6,10 +6,13 @@ import static id.kabar.systemtests.Script.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import id.kabar.localstack.LocalStack;
 import id.kabar.systemtests.Script.Run;
 import id.kabar.testservers.OnlyInProof;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +71,27 @@ class ChaosIT {
             "too many connections",
             "4 emails: 4 sent",
             "PASS shop-db-unavailable");
+  }
+
+  /** On a stack of its own, because the shared ones have shorter timeouts than those delivered. */
+  @Test
+  @OnlyInProof(name = "scripts")
+  void everyScriptPasses() throws Exception {
+    Run run;
+    try (LocalStack stack =
+        LocalStack.onFreePorts(Path.of("target", "all-scripts").toAbsolutePath())) {
+      stack.wipe();
+      stack.start();
+      try {
+        run = Script.run(Script.selecting(stack), List.of("chaos/all"), 2_400);
+      } finally {
+        stack.adoptOthers(); // what the scripts have started
+      }
+    }
+
+    System.out.println(run.output());
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output()).contains("\n0 failed.", "PASS all on local");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package id.kabar.systemtests;
 
+import id.kabar.localstack.LocalStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +26,12 @@ final class Script {
 
   /** On this stack, whatever else runs; nothing is built. */
   static Run run(Kabar kabar, String... command) throws IOException, InterruptedException {
-    String home = kabar.stack().home().toString();
-    return run(
-        Map.of("KABAR_DATA", home, "KABAR_PORT_OFFSET", "0", "KABAR_BUILD", "no"),
-        List.of(command));
+    return run(selecting(kabar.stack()), List.of(command));
+  }
+
+  static Map<String, String> selecting(LocalStack stack) {
+    return Map.of(
+        "KABAR_DATA", stack.home().toString(), "KABAR_PORT_OFFSET", "0", "KABAR_BUILD", "no");
   }
 
   static Run run(Map<String, String> environment, List<String> command)

@@ -34,19 +34,20 @@ public final class Prove implements Callable<Integer> {
   private static final Map<String, Proof> PROOFS =
       """
       schedules    | 19 | system-tests: NemesisIT           | up to three random faults at a time violate no guarantee; a provider that ignores keys is detected
-      model        | 25 | model: ModelIT                    | 1,000 random sequences of reports, faults, restores and actions violate no guarantee
+      model        | 51 | model: ModelIT                    | 1,000 random sequences of reports, faults, restores and actions violate no guarantee
       crashes      | 11 | system-tests: NotificationCrashIT#consumersKilled* | consumers killed 100 times under load send each customer one email
       outage       |  3 | system-tests: ProviderOutageIT#whatOutlasts* | 2,000 events survive a provider outage, and each customer gets one email
       data-loss    |  8 | system-tests: DataLoss*IT         | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
       shops        | 17 | system-tests: LaravelExampleIT,VendureExampleIT,MailTransportsIT | Laravel, Vendure and Django shops each place 200 orders while they and order-service are killed: one email per commit, none per rollback
       carts        |  3 | system-tests: CartsIT             | each of 1,000 random carts gets a receipt that adds up
-      scripts      |  5 | system-tests: ChaosIT             | the chaos scripts pass with their fault, and fail without it
+      scripts      | 14 | system-tests: ChaosIT             | chaos/all passes on a local stack, and scripts fail without their fault
       brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
       first-starts |  7 | system-tests: FirstStartIT,MigrationIT | five replicas of each service start at once on empty databases, ten times
       outbox       | 15 | outbox-relay: id/kabar/relay/**/*IT | a million rows, long outages, random crashes and histories: the relay keeps event order and throughput
       upgrade      | 12 | system-tests: RollingUpgradeIT    | the last released version is replaced service by service, and rolled back, under load
       scenarios    | 19 | system-tests: *IT -Dgroups=proof,slow&sql | crashes in a burst, Postfix, the remote CLI, MariaDB, and the slow SQL tests on PostgreSQL 18
-      containers   |  7 | container-tests: id.kabar.containertests.*IT -Dgroups=proof | Compose keeps its data and its memory limits, and the kind overlay's pods send an email; requires Docker
+      containers   | 17 | container-tests: id.kabar.containertests.*IT -Dgroups=proof | Compose passes chaos/all and keeps its data and its memory limits, and the kind overlay's pods send an email; requires Docker
+      kind         | 22 | container-tests: KindIT           | a new kind cluster passes chaos/all, a rolling restart and the deletion of every pod; requires Docker, kind and kubectl
       one-server   | 15 | kabar-release: *IT                | a server is upgraded, lost twice and restored in place, and every email is accounted for; requires Docker
       training     |  9 | container-tests: TrainedImagesIT  | with either AOT_TRAINING, each service image has a usable cache and stays within its size; requires Docker
       stub         |  2 | email-stub: EmailStubIT           | 100,000 emails pass through the small heap of email-stub
