@@ -1,19 +1,26 @@
 package id.kabar.localstack.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
+import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
 import id.kabar.localstack.TopicReader;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Polling;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi.Style;
@@ -26,6 +33,8 @@ final class Topic implements Runnable {
 
   private static final Pattern ADDRESS =
       Pattern.compile("[^\\s\"<>,:;@\\\\]+@([^\\s\"<>,:;@\\\\]+)");
+
+  private static final String ORIGIN = "kafka_dlt-original-";
 
   @Mixin private LocalDeploymentOption on = new LocalDeploymentOption();
 
@@ -72,12 +81,31 @@ final class Topic implements Runnable {
   private void print(ConsumerRecord<String, String> record) {
     String address = "%s@%s".formatted(record.partition(), record.offset());
     Terminal.info("%s  key %s", Terminal.styled(Style.bold, address), record.key());
-    Terminal.info(
-        "  %s",
-        TopicReader.headers(record).entrySet().stream()
-            .map(header -> header.getKey() + "=" + shown(header.getValue()))
-            .collect(joining("  ")));
+    Terminal.info("  %s", headers(record.headers().toArray()));
     Terminal.info("  %s", shown(record.value()));
+  }
+
+  String headers(Header... headers) {
+    return Stream.of(headers)
+        .sorted(comparing(Header::key))
+        .map(header -> header.key() + "=" + shown(text(header)))
+        .collect(joining("  "));
+  }
+
+  /** By Spring Kafka's convention, a dead letter's origin consists of binary numbers. */
+  private static String text(Header header) {
+    ByteBuffer value = ByteBuffer.wrap(requireNonNullElse(header.value(), new byte[0]));
+    String name = header.key();
+    if (name.equals(ORIGIN + "partition") && value.remaining() == Integer.BYTES) {
+      return Integer.toString(value.getInt());
+    }
+    if (name.equals(ORIGIN + "offset") && value.remaining() == Long.BYTES) {
+      return Long.toString(value.getLong());
+    }
+    if (name.equals(ORIGIN + "timestamp") && value.remaining() == Long.BYTES) {
+      return Instant.ofEpochMilli(value.getLong()).toString();
+    }
+    return UTF_8.decode(value).toString();
   }
 
   private @Nullable String shown(@Nullable String text) {

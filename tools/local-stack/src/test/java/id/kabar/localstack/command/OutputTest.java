@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.command.Demo.Timeline;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +54,33 @@ class OutputTest {
   @Test
   void whatIsNoAddressStaysAsItIs() {
     assertThat(Topic.masked("{\"totalAmount\":150000}")).isEqualTo("{\"totalAmount\":150000}");
+  }
+
+  @Test
+  void headersAreSortedAndADeadLettersOriginIsReadable() {
+    String headers =
+        new Topic()
+            .headers(
+                header("kafka_dlt-original-timestamp", "00000000000003e8"),
+                header("kafka_dlt-original-partition", "00000002"),
+                header("kafka_dlt-original-offset", "0000000000000100"),
+                header("ce_id", "61626364"));
+
+    assertThat(headers.split("  ", -1))
+        .containsExactly(
+            "ce_id=abcd",
+            "kafka_dlt-original-offset=256",
+            "kafka_dlt-original-partition=2",
+            "kafka_dlt-original-timestamp=1970-01-01T00:00:01Z");
+  }
+
+  @Test
+  void originThatAnotherProducerWroteAsTextStaysText() {
+    assertThat(new Topic().headers(header("kafka_dlt-original-offset", "3432"))).endsWith("=42");
+  }
+
+  private static RecordHeader header(String name, String hex) {
+    return new RecordHeader(name, HexFormat.of().parseHex(hex));
   }
 
   private static Timeline timeline(@Nullable Duration emailed, int emails) {
