@@ -143,6 +143,23 @@ class ChaosIT {
     assertThat(atRest.output()).contains("MAILED_TWICE");
   }
 
+  @Test
+  void checkNamesAnEmailFromAnotherClientAndHowToRemoveIt(Kabar kabar) throws Exception {
+    kabar.rememberEmails();
+    kabar
+        .provider()
+        .stub()
+        .with("Idempotency-Key", "by-hand")
+        .post("/v1/messages", Map.of("to", "me@example.com"));
+
+    Run check = Script.run(kabar, "./kabar", "check", "--since=" + Instant.now());
+    Script.run(kabar, "./kabar", "stub", "clear");
+
+    assertThat(check.code()).as(check.output()).isEqualTo(1);
+    assertThat(check.output()).contains("1 emails of which Kabar has no record", "stub clear");
+    assertThat(kabar.provider().acceptedInAll()).isZero();
+  }
+
   static Stream<Arguments> effects() {
     return Stream.of(
             arguments("kill-relay", "events were published while the relay was down"),

@@ -47,7 +47,7 @@ final class Kabar implements AutoCloseable {
   private final Sources sources;
 
   /** What the provider had accepted before it forgot it. */
-  private List<Delivery> forgotten = List.of();
+  private final List<Delivery> forgotten = new ArrayList<>();
 
   private boolean withoutOrderService;
 
@@ -130,15 +130,22 @@ final class Kabar implements AutoCloseable {
   /** Whether the provider sends an email again for each call, whatever its key. */
   void letTheProviderIgnoreKeys(boolean ignoring) {
     if (!ignoring) { // its second emails were its fault, and are forgiven
-      forgotten =
-          sources.inbox().stream()
-              .map(it -> new Delivery(it.key(), Math.min(1, it.accepted()), it.repeated()))
-              .toList();
+      rememberEmails();
       provider.forget();
     }
     kill(PROVIDER);
     stack.with(Service.EMAIL_STUB, "EMAIL_STUB_IGNORE_KEYS", Boolean.toString(ignoring));
     start(PROVIDER);
+  }
+
+  /**
+   * Keeps one email of each key in the history, for a test that then empties the provider's inbox.
+   */
+  void rememberEmails() {
+    sources
+        .inbox()
+        .forEach(
+            it -> forgotten.add(new Delivery(it.key(), Math.min(1, it.accepted()), it.repeated())));
   }
 
   /** Kills order-service, and lets {@link #heal()} skip it until {@link #requireOrderService()}. */

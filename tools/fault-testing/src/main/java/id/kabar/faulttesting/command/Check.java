@@ -136,6 +136,11 @@ public final class Check implements Callable<Integer> {
           if (!missing.isEmpty()) {
             Terminal.error("%s.", String.join("; ", missing));
           }
+          if (stack.foreignEmails() > 0) {
+            Terminal.error(
+                "The stub's inbox has %s emails of which Kabar has no record. If another client sent them, such as curl, empty the inbox with `./kabar stub clear` and repeat the experiment.",
+                stack.foreignEmails());
+          }
           return missing.isEmpty() ? 0 : 1;
         }
         Figures figures = verdict.figures();

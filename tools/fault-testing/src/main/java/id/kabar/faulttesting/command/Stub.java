@@ -9,6 +9,7 @@ import id.kabar.serviceclient.Polling;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
     name = "stub",
     aliases = "provider",
-    description = "Make email-stub fail, reset it, or list its deliveries.")
+    description = "Make email-stub fail, reset it, or list or clear its deliveries.")
 public final class Stub {
 
   private static final String FAULTS = "/__admin/faults";
@@ -87,6 +88,22 @@ public final class Stub {
   void deliveries(@Mixin LocalDeploymentOption on) {
     try (LocalDeployment deployment = on.localDeployment()) {
       Terminal.info(String.join("\n", Sources.keyCounts(deployment.url(Service.EMAIL_STUB))));
+    }
+  }
+
+  @Command(
+      description = {
+        "Delete the stub's emails and idempotency keys.",
+        "`kabar check` then needs --since, because it cannot find the emails of earlier orders."
+      })
+  void clear(@Mixin LocalDeploymentOption on) {
+    try (LocalDeployment deployment = on.localDeployment()) {
+      ServiceClient.of(deployment.url(Service.EMAIL_STUB))
+          .call("DELETE", "/__admin/inbox", null)
+          .orFail();
+      Terminal.info(
+          "The stub's inbox is empty. Exclude earlier orders from `./kabar check` with --since %s.",
+          Instant.now());
     }
   }
 

@@ -2,6 +2,8 @@ package id.kabar.faulttesting.history;
 
 import id.kabar.faulttesting.history.Fact.AwaitedReplay;
 import id.kabar.faulttesting.history.Fact.DeadLetter;
+import id.kabar.faulttesting.history.Fact.Delivery;
+import id.kabar.faulttesting.history.Verdict.Violation;
 import id.kabar.serviceclient.ServiceClient;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +29,15 @@ public record Observation(History history, Verdict verdict) {
 
   public static Observation of(History history) {
     return new Observation(history, HistoryCheck.judge(history));
+  }
+
+  /** Counts the provider's emails that violate a guarantee and of which Kabar has no record. */
+  public long foreignEmails() {
+    return verdict.violations().stream()
+        .map(Violation::story)
+        .filter(story -> !story.isEmpty() && story.stream().allMatch(Delivery.class::isInstance))
+        .distinct()
+        .count();
   }
 
   /**

@@ -118,6 +118,15 @@ class ObservationTest {
         .containsExactly(Kind.MAILED_TWICE);
   }
 
+  @Test
+  void emailIsForeignOnlyIfKabarHasNoRecordOfIt() {
+    past.facts.add(new Delivery("from-curl", 2, 0));
+    past.facts.add(new Delivery("event-a", 1, 0));
+    past.mailed("event-without-an-order");
+
+    assertThat(observe().foreignEmails()).isOne();
+  }
+
   private Observation observe() {
     return Observation.of(() -> new History(past.facts), service);
   }
