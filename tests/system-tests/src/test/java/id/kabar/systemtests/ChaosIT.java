@@ -15,8 +15,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The chaos scripts: they break what they say, and tell a broken promise from a kept one. */
 @ExtendWith(RunningKabar.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class ChaosIT {
 
@@ -75,6 +79,7 @@ class ChaosIT {
 
   /** On a stack of its own, because the shared ones have shorter timeouts than those delivered. */
   @Test
+  @Order(1) // before a shared stack has started
   @OnlyInProof(name = "scripts")
   void everyScriptPasses() throws Exception {
     Run run;
@@ -144,6 +149,19 @@ class ChaosIT {
   }
 
   @Test
+  @OnlyInProof(name = "scripts")
+  void checkWaitsForTheRecoveryAfterARestore(Kabar kabar) throws Exception {
+    String withoutWaiting =
+        Files.readString(Script.CHECKOUT.resolve("chaos/notifications-db-restore"))
+            .replaceFirst("(?m)^reconciled$", "check_guarantees --duplicate-requests 2");
+
+    Run run = Script.run(kabar, "sh", "-c", withoutWaiting, "chaos/restore", "--orders=2");
+
+    assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output()).contains("2 duplicate requests");
+  }
+
+  @Test
   void checkNamesAnEmailFromAnotherClientAndHowToRemoveIt(Kabar kabar) throws Exception {
     kabar.rememberEmails();
     kabar
@@ -156,7 +174,7 @@ class ChaosIT {
     Script.run(kabar, "./kabar", "stub", "clear");
 
     assertThat(check.code()).as(check.output()).isEqualTo(1);
-    assertThat(check.output()).contains("1 emails of which Kabar has no record", "stub clear");
+    assertThat(check.output()).contains("no record of 1 of the emails", "stub clear");
     assertThat(kabar.provider().acceptedInAll()).isZero();
   }
 

@@ -138,7 +138,7 @@ public final class Check implements Callable<Integer> {
           }
           if (stack.foreignEmails() > 0) {
             Terminal.error(
-                "The stub's inbox has %s emails of which Kabar has no record. If another client sent them, such as curl, empty the inbox with `./kabar stub clear` and repeat the experiment.",
+                "Kabar has no record of %s of the emails in the stub's inbox. If you sent a request to the stub yourself, as with curl, empty the inbox with `./kabar stub clear` and repeat the experiment.",
                 stack.foreignEmails());
           }
           return missing.isEmpty() ? 0 : 1;

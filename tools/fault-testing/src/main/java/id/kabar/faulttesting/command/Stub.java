@@ -94,7 +94,7 @@ public final class Stub {
   @Command(
       description = {
         "Delete the stub's emails and idempotency keys.",
-        "`kabar check` then needs --since, because it cannot find the emails of earlier orders."
+        "Use it while no email is pending. `kabar check` then needs --since, because it cannot find the emails of earlier orders."
       })
   void clear(@Mixin LocalDeploymentOption on) {
     try (LocalDeployment deployment = on.localDeployment()) {

@@ -324,7 +324,9 @@ public sealed interface Fact {
     }
   }
 
-  /** The provider accepted this email, but Kabar will replay its dead letter automatically. */
+  /**
+   * The provider accepted this email, but Kabar will replay its dead letter or recover its event.
+   */
   record AwaitedReplay(String eventId) implements Fact {}
 
   /**

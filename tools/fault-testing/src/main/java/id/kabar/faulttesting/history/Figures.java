@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * @param repeatedCalls duplicate requests that the provider recognized
  * @param unpublished events in the outbox that are not parked
  * @param queued emails in the inbox or unread in Kafka, even if the provider has accepted them
- * @param awaitingReplay accepted emails whose dead letters Kabar will replay automatically
+ * @param awaitingReplay accepted emails that Kabar will queue again automatically
  */
 public record Figures(
     int orders,

@@ -111,11 +111,21 @@ class ObservationTest {
   @Test
   void findsADuplicateThatWasSentWhileTheDatabasesWereRead() {
     History first = new History(past.facts);
-    var reads = List.of(first, first.with(List.of(new Delivery("event-a", 1, 0)))).iterator();
+    History later = first.with(List.of(new Delivery("event-a", 1, 0)));
+    var reads = List.of(first, later).iterator();
 
     assertThat(Observation.of(reads::next, service).verdict().violations())
         .extracting(Violation::kind)
         .containsExactly(Kind.MAILED_TWICE);
+  }
+
+  @Test
+  void readsAgainIfAnEmailWasSentBetweenTwoReadings() {
+    History second = new History(Past.of("a", "b").facts);
+    History third = second.with(List.of(new Delivery("event-b", 1, 0)));
+    var reads = List.of(new History(past.facts), second, third).iterator();
+
+    assertThat(Observation.of(reads::next, service).verdict().isClean()).isFalse();
   }
 
   @Test

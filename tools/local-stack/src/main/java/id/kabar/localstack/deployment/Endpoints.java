@@ -1,6 +1,5 @@
 package id.kabar.localstack.deployment;
 
-
 /**
  * Direct access to the servers of a deployment on this machine.
  *
