@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -56,6 +57,12 @@ class KindIT {
     Docker.buildImages(); // beside a starting cluster, the build would make it time out
     printedByUp = shell.run("k8s/kind/up.sh");
     System.out.println(printedByUp);
+  }
+
+  /** The cluster is gone when a failure is read. */
+  @AfterEach
+  void printPods() {
+    System.out.println(cluster.kubectl("get pods"));
   }
 
   @AfterAll
@@ -129,20 +136,17 @@ class KindIT {
               cluster.kubectl("rollout restart deployment " + String.join(" ", Manifests.SERVICES));
               cluster.awaitRollouts();
             });
-    try {
-      await("the rollout")
-          .atMost(Duration.ofMinutes(15))
-          .pollInterval(Duration.ofMillis(250))
-          .until(
-              () -> {
-                shop.buy(); // without a retry
-                paid.incrementAndGet();
-                return rollout.isDone();
-              });
-    } finally {
-      rollout.join();
-      cluster.kubectl("scale deployment/outbox-relay --replicas 2");
-    }
+    await("the rollout")
+        .atMost(Duration.ofMinutes(15))
+        .pollInterval(Duration.ofMillis(250))
+        .until(
+            () -> {
+              shop.buy(); // without a retry
+              paid.incrementAndGet();
+              return rollout.isDone();
+            });
+    rollout.join();
+    cluster.kubectl("scale deployment/outbox-relay --replicas 2");
 
     assertOneEmailEach(since, paid.get());
   }

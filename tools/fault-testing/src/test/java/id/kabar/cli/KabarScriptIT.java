@@ -97,15 +97,38 @@ class KabarScriptIT {
         .contains(output);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "logs kafka, 3, `docker compose logs SERVICE`",
+    "scale outbox-relay=4, 3, --scale SERVICE=COUNT`",
+    "unfreeze kafka, 3, `docker compose unpause SERVICE`",
+    "down, 0, `docker compose down`",
+    "--data other kill kafka, 3, No stack is running in"
+  })
+  void processCommandNamesComposeWhileThatRuns(String command, int code, String advice)
+      throws Exception {
+    Path checkout = checkout("built");
+    takeBuilt(checkout);
+    String path = pathWith(Map.of("docker", "a-running-container", "kubectl", ""));
+
+    Run run = run(checkout, Map.of("PATH", path, "KABAR_BUILD", "no"), "./kabar " + command);
+
+    assertThat(run.output()).contains(advice);
+    assertThat(run.code()).isEqualTo(code);
+  }
+
   /** Runs a command in a fresh checkout, where the given programs print the given lines. */
   private Run runOn(Map<String, String> programs, String command) throws Exception {
+    return run(checkout("fresh"), Map.of("PATH", pathWith(programs)), "./kabar " + command);
+  }
+
+  private String pathWith(Map<String, String> programs) throws IOException {
     for (var program : programs.entrySet()) {
       Path file = folder.resolve(program.getKey());
       Files.writeString(file, "#!/bin/sh\necho '%s'\n".formatted(program.getValue()));
       assertThat(file.toFile().setExecutable(true)).isTrue();
     }
-    String path = folder + ":" + System.getenv("PATH");
-    return run(checkout("fresh"), Map.of("PATH", path), "./kabar " + command);
+    return folder + ":" + System.getenv("PATH");
   }
 
   @Test
