@@ -7,6 +7,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 orders=http://127.0.0.1:14080 stub=http://127.0.0.1:14089
 
 kabar() { "$release/bin/kabar" --data "$work/rel" --port-offset 6000 "$@"; }
+up() { EMAIL_TEMPLATES=$here/20ffe7b-templates EMAIL_LANGUAGES=de EMAIL_KINDS_REFUND_COPY_TO=accounting@example.com kabar up --detach "$@"; }
 http() { curl --silent --show-error --fail-with-body "$@"; }
 operator() { http --user "operator:$(cat "$work/rel/operator-password")" "http://127.0.0.1:$1"; }
 sql() { psql --no-psqlrc --tuples-only --no-align --command="$2" "postgresql://postgres:postgres@127.0.0.1:21432/$1"; }
@@ -69,6 +70,25 @@ write_finished_emails() {
   kabar erase --address erased1@example.com --on local
 }
 
+# order-service erases the old payload after its next start, and keeps a digest of the address.
+write_old_failed_row() {
+  row payment "$(order expired1 'totalAmount: 269000')"
+  await_count shop 2 "kabar_outbox where status = 'failed'"
+  sql shop "update kabar_outbox set processed_at = now() - interval '31 days' where order_number = 'R/expired1'"
+}
+
+# Over SMTP, this fault is a 554 that names no cause. Without the accepted email in between, the third refusal would suspend sending.
+write_shared_refusal() {
+  http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 403, "address": "^refused"}'
+  pay refused1
+  pay refused2
+  await_count notifications 5 dead_letter
+  row payment "$(order between1)"
+  await_count shop 1 "kabar_outbox where order_number = 'R/between1' and outcome like 'sent %'"
+  pay refused3
+  await_count notifications 3 "inbox join failed_call using (event_id) where shared_at is not null and priority = 'BULK'"
+}
+
 fill_inbox() {
   kabar notifications pause --reason fixture --on local
   pay ininbox1
@@ -87,7 +107,7 @@ fill_inbox() {
   row email "$(mime bulk1 '' 'Precedence: bulk')"
   await_count shop 2 "kabar_outbox where type like 'kabar-%'"
   post emails "$(email secret1 'kind: "password-reset", secret: true, expiresAt: (now + 60 | todate), data: {resetUrl: "https://shop.example/1"}')"
-  await_count notifications 15 inbox
+  await_count notifications 18 inbox
 }
 
 # SERVICE MANAGEMENT_PORT API_PORT
@@ -113,8 +133,13 @@ fill_kafka_and_both_outboxes() {
 
 work=$(mktemp -d)
 trap 'kabar down --wipe; rm -r "$work"' EXIT
-EMAIL_TEMPLATES=$here/20ffe7b-templates EMAIL_LANGUAGES=de EMAIL_KINDS_REFUND_COPY_TO=accounting@example.com kabar up --detach
+up
 write_finished_emails
+write_old_failed_row
+kabar down
+up --email smtp
+await_count orders 1 expired_address
+write_shared_refusal
 fill_inbox
 record_contracts order-service 15080 14080
 record_contracts outbox-relay 15081 15081

@@ -17,7 +17,8 @@ class ReleasedApiIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "2577262", "48e5e04", "56b6b35", "5c86e2f", "20ffe7b", "33e5667", "9aaf265", "95fbc1c"
+        "2577262", "48e5e04", "56b6b35", "5c86e2f", "20ffe7b", "33e5667", "9aaf265", "95fbc1c",
+        "b4995bc"
       })
   void keepsReleasedRoutesParametersAndFields(String release) throws IOException {
     assertThat(ReleasedApi.missingFrom(shop.get("/v3/api-docs").json(), release)).isEmpty();

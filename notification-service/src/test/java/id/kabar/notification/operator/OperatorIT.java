@@ -223,5 +223,6 @@ class OperatorIT extends RunningService {
     assertThat(ReleasedApi.missingFrom(api, "33e5667")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "9aaf265")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api, "b4995bc")).isEmpty();
   }
 }

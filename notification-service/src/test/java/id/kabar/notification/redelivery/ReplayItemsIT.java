@@ -93,7 +93,7 @@ class ReplayItemsIT {
     assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 0 waiting 3 {}");
   }
 
-  /** 95fbc1c has the same statements as 20ffe7b. Older versions only leave their jobs behind. */
+  /** b4995bc has the same statements as 20ffe7b. Older versions only leave their jobs behind. */
   @ParameterizedTest
   @CsvSource({
     "current, current",

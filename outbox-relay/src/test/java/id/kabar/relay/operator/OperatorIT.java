@@ -304,5 +304,6 @@ class OperatorIT {
     assertThat(ReleasedApi.missingFrom(api, "5c86e2f")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "20ffe7b")).isEmpty(); // unchanged up to 9aaf265
     assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api, "b4995bc")).isEmpty();
   }
 }

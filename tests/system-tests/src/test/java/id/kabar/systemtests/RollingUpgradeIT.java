@@ -125,14 +125,12 @@ class RollingUpgradeIT {
 
       exchange(stack, today, released);
       assertThat(kabar.provider().acceptedInAll()).isEqualTo(NOTES);
-      // Whether or not the released version knows the field, the waiting emails must arrive.
+      // A discard for another address must spare the waiting emails.
       var loop = Map.of("kind", "note", "to", "looped@example.com", "reason", "a loop");
-      assertThat(
-              kabar
-                  .management(Kabar.NOTIFICATION)
-                  .call("POST", "/waiting-emails/discard", loop)
-                  .status())
-          .isIn(200, 400);
+      kabar
+          .management(Kabar.NOTIFICATION)
+          .call("POST", "/waiting-emails/discard", loop)
+          .expect(200);
       kabar.operate(Kabar.NOTIFICATION, "/provider/resume", Map.of("reason", "the exchange"));
       requestNotes(kabar, "after");
 

@@ -57,6 +57,13 @@ class UpgradeIT {
   /** They are deleted after 30 days, which no setting changes. */
   private static final String RENEW_REJECTED_REPORTS = "update rejected_report set last_at = now()";
 
+  /** It ends after 26 hours, which no setting changes. */
+  private static final String RENEW_SHARED_REFUSAL =
+      "update failed_call set at = now(), shared_at = now() where shared_at is not null";
+
+  /** Since b4995bc, its payment is a second failed row, whose payload has expired. */
+  private static final String EXPIRED_ORDER = "R/expired1";
+
   /** Undoes the erasure and the correction, as the restore of an earlier backup would. */
   private static final String LOSE_CHANGES =
       """
@@ -164,31 +171,105 @@ class UpgradeIT {
   }
 
   @Test
+  void dataOf9aaf265OpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("9aaf265"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      resumeAndAssertMimeMessages(kabar, Map.of());
+      assertWelcomeIsSent(kabar);
+    }
+  }
+
+  @Test
   @OnlyInProof(
       name = "scenarios",
       coveredBy = {"UpgradeIT", "ReleasedServerIT"})
-  void dataOf9aaf265OpensWhole() throws IOException {
-    try (Kabar kabar = start(unpackWithBrand("9aaf265"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      resumeAndAssertMimeMessages(kabar);
+  void dataOf95fbc1cOpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("95fbc1c"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      resumeAndAssertMimeMessages(kabar, Map.of());
       reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
     }
   }
 
   @Test
-  void dataOf95fbc1cOpensWhole() throws IOException {
-    try (Kabar kabar = start(unpackWithBrand("95fbc1c"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      resumeAndAssertMimeMessages(kabar);
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"UpgradeIT", "ReleasedServerIT"})
+  void dataOfB4995bcOpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("b4995bc"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      database(kabar.stack(), "notifications").sql(RENEW_SHARED_REFUSAL).update();
+      Map<String, List<String>> subjects = new HashMap<>(Map.of("between1", List.of()));
+      for (String name : List.of("refused1", "refused2", "refused3")) {
+        assertWaitsAfterSharedRefusal(kabar, order(kabar, name + "@example.com"));
+        subjects.put(name, List.of("Payment"));
+      }
+      resumeAndAssertMimeMessages(kabar, subjects);
+      reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
-      assertHasMetricsOf("95fbc1c", kabar);
+      assertExpiredAddressLeadsToTheOrdersRows(kabar);
+      assertNextRecipientJoinsTheSharedRefusal(kabar);
     }
   }
 
-  /** Checks what every archive since 9aaf265 has. */
-  private static void resumeAndAssertMimeMessages(Kabar kabar) throws IOException {
+  /** Support can correct the address of no other waiting email. */
+  private static void assertWaitsAfterSharedRefusal(Kabar kabar, String order) {
+    JsonNode email = kabar.management(Kabar.NOTIFICATION).get("/orders/" + order).at("/emails/0");
+    assertThat(email.required("nextActor").asString()).as("%s", email).isEqualTo("KABAR");
+    assertThat(email.required("actions").valueStream())
+        .map(JsonNode::asString)
+        .containsExactly("CORRECT_ADDRESS");
+  }
+
+  /** Unless its refusal matches the three in the archive, this email becomes a dead letter. */
+  private static void assertNextRecipientJoinsTheSharedRefusal(Kabar kabar) {
+    List<String> mailers = List.of(Kabar.PROVIDER, Kabar.NOTIFICATION);
+    mailers.forEach(kabar::kill);
+    kabar.stack().folder().mailBySmtp(true);
+    mailers.forEach(kabar::start);
+    kabar.provider().breaks("{\"mode\": \"status\", \"status\": 403}");
+
+    Purchase purchase = kabar.shop().buy();
+
+    var refusals =
+        database(kabar.stack(), "notifications")
+            .sql("select count(*) from attempt where event_id::text = ? and provider_status = 554")
+            .param(kabar.eventOf(purchase))
+            .query(Integer.class);
+    Kabar.patiently("the refusal").until(() -> refusals.single() > 0);
+    assertWaitsAfterSharedRefusal(kabar, purchase.orderId());
+  }
+
+  /** Only the digest that the release has stored connects the address to this unknown order. */
+  private static void assertExpiredAddressLeadsToTheOrdersRows(Kabar kabar) {
+    JdbcClient shop = database(kabar.stack(), "shop");
+    shop.sql("insert into kabar_outbox (type, payload) values ('shipment', ?)")
+        .param("{\"orderNumber\": \"%s\", \"reference\": \"1\"}".formatted(EXPIRED_ORDER))
+        .update();
+    var rows =
+        shop.sql(
+                "select status || case when payload is null then ', no payload' else '' end from kabar_outbox where order_number = ? order by id")
+            .param(EXPIRED_ORDER)
+            .query(String.class);
+    Kabar.patiently("the shipment waits for its order")
+        .until(rows::list, List.of("failed, no payload", "waiting")::equals);
+
+    ServiceClient.asOperator(kabar.stack().orders(), kabar.stack().operatorPassword())
+        .post("/erasures", Map.of("address", "expired1@example.com"));
+
+    Kabar.patiently("both rows are erased")
+        .until(rows::list, List.of("done, no payload", "done, no payload")::equals);
+  }
+
+  /**
+   * Checks what every archive since 9aaf265 has.
+   *
+   * @param others the subjects that the archive's other customers must receive
+   */
+  private static void resumeAndAssertMimeMessages(Kabar kabar, Map<String, List<String>> others)
+      throws IOException {
     List<String> waiting = List.of("mime2", "mime3", "mime4", "bulk1");
     Map<String, List<String>> subjects =
         new HashMap<>(Map.of("mime1", List.of(), "attention1", List.of()));
+    subjects.putAll(others);
     waiting.forEach(name -> subjects.put(name, List.of(name)));
     resumeAndAssertMessagesAndChanges(kabar, subjects);
 
@@ -209,6 +290,8 @@ class UpgradeIT {
     Kabar.patiently("the outcome of the replay")
         .until(() -> outcomeOf(kabar, "attention1").startsWith("sent "));
     assertTextIsIntact(kabar, "attention1");
+    assertHasMetricsOf("95fbc1c", kabar);
+    assertHasMetricsOf("b4995bc", kabar);
   }
 
   private static void assertTextIsIntact(Kabar kabar, String customer) {
@@ -388,8 +471,10 @@ class UpgradeIT {
     assertThat(orders.get("/shop-outbox").required("rows").valueStream())
         .map(
             row -> row.required("orderNumber").asString() + " " + row.required("status").asString())
+        .filteredOn(it -> !it.startsWith(EXPIRED_ORDER))
         .containsExactly("R/badrow1 failed");
     assertThat(orders.get("/rejected-reports").findValuesAsString("orderNumber"))
+        .filteredOn(it -> !it.startsWith(EXPIRED_ORDER))
         .containsExactly("R/badrow1");
     addWelcomeTemplates(kabar);
   }
@@ -402,7 +487,7 @@ class UpgradeIT {
     Files.move(welcome, templatesOf(kabar.stack()).resolve("en/welcome"));
   }
 
-  /** Saves the wait for the periodic reload, which the test of the latest release covers. */
+  /** Saves the wait for the periodic reload, which the test of 9aaf265 covers. */
   private static void reloadTemplates(Kabar kabar) {
     kabar.management(Kabar.NOTIFICATION).get("/email/preview?kind=welcome");
   }

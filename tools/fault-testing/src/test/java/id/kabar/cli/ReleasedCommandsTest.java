@@ -32,7 +32,8 @@ class ReleasedCommandsTest {
         "/released/20ffe7b-commands.txt",
         "/released/33e5667-commands.txt",
         "/released/9aaf265-commands.txt",
-        "/released/95fbc1c-commands.txt"
+        "/released/95fbc1c-commands.txt",
+        "/released/b4995bc-commands.txt"
       })
   void commandIsThereWithItsOptions(String released) {
     CommandLine command = KABAR;
