@@ -39,11 +39,15 @@ class ReleasedServerIT {
     }
   }
 
-  private static final Released LATEST = new Released("0.7.0", "95fbc1c");
+  private static final Released LATEST = new Released("0.8.0", "b4995bc");
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
-  static final List<Released> RECENT = List.of(new Released("0.6.0", "9aaf265"), LATEST);
+  static final List<Released> RECENT = List.of(new Released("0.7.0", "95fbc1c"), LATEST);
   static final List<Released> OLDER =
-      List.of(OLDEST, new Released("0.4.0", "20ffe7b"), new Released("0.5.0", "33e5667"));
+      List.of(
+          OLDEST,
+          new Released("0.4.0", "20ffe7b"),
+          new Released("0.5.0", "33e5667"),
+          new Released("0.6.0", "9aaf265"));
 
   private static UnpackedRelease release;
   @TempDir private Path folder;
@@ -80,10 +84,12 @@ class ReleasedServerIT {
   private void assertUpgrades(Released released) throws IOException {
     unpackFixtures(released);
     givenReleasedServer();
+    String subnet = fixedSubnet();
 
     assertThat(sh("kabar upgrade --no-pull"))
         .contains("/opt/kabar-" + released.version() + "/", "before-upgrade.zip");
 
+    assertThat(fixedSubnet()).isEqualTo(subnet);
     assertRunsThisReleaseWithTheOwnersFiles();
     resumeAndRepeatPayments();
     awaitBalance(4, 1);
@@ -157,11 +163,15 @@ class ReleasedServerIT {
    * volume is new, which is declared as in a move to new servers.
    */
   private void givenReleasedServer() {
+    // The restore of the same release runs meanwhile, with the fixture's ports and subnet.
+    int port = Ports.free();
+    String subnet = "10.%d.%d.0/24".formatted(port / 256, port % 256);
     sh(
         """
         cp -Rp '%1$s/server/.' .
         sed -i.released 's/^ORDER_SERVICE_PORT=.*/ORDER_SERVICE_PORT=%2$s/
           s/^NOTIFICATION_SERVICE_PORT=.*/NOTIFICATION_SERVICE_PORT=%3$s/
+          s|^KABAR_SUBNET=.*|KABAR_SUBNET=%5$s|
           s/^WEBHOOK_PORT=.*/WEBHOOK_PORT=%4$s/' .env
         rm .env.released
         docker compose down --volumes --timeout 0 # after an interrupted run
@@ -172,7 +182,12 @@ class ReleasedServerIT {
         done
         docker compose exec -T notifications-db psql --username=postgres --command="update ledger_checkpoint set server = 'moved'" notifications </dev/null
         """
-            .formatted(original, Ports.free(), Ports.free(), Ports.free()));
+            .formatted(original, port, Ports.free(), Ports.free(), subnet));
+  }
+
+  /** The owner's firewall may name it. Empty for a folder from before 0.8.0. */
+  private String fixedSubnet() {
+    return sh("docker compose config | sed -n 's/.*subnet: //p'").strip();
   }
 
   private void assertRunsThisReleaseWithTheOwnersFiles() throws IOException {
@@ -180,8 +195,9 @@ class ReleasedServerIT {
     assertThat(sh("docker compose ps --format '{{.Image}}'").lines())
         .filteredOn(image -> image.endsWith(":" + System.getProperty("VERSION")))
         .hasSize(3);
+    // A restore adapts setup.txt to the new folder.
     sh(
-        "for file in order-service.env notification-service.env compose.override.yaml Caddyfile secrets templates; do diff -r '%s/server'/$file $file; done"
+        "for file in order-service.env notification-service.env compose.override.yaml Caddyfile secrets templates; do diff -r -x setup.txt '%s/server'/$file $file; done"
             .formatted(original));
   }
 
