@@ -1,4 +1,5 @@
 -- Restores the key and the numbering of kabar_outbox on MySQL 8 and MariaDB: docs/operations/lost-key.md.
+-- Do not run it if your application or a trigger assigns the ids: a second counter makes the shop's inserts fail.
 -- Run it in one session, as the table's owner. It can be repeated. Inserts wait until it ends.
 set autocommit = 0, sql_safe_updates = 0, lock_wait_timeout = 30;
 

@@ -129,7 +129,7 @@ public class ShopOutbox implements FailedRows {
     try {
       return inTransaction(
           (shop, now) -> {
-            shop.key().requireIntact();
+            shop.key().requireKey();
             Total waiting = total(shop, "waiting", now);
             Total failed = total(shop, "failed", now);
             return new Backlog(

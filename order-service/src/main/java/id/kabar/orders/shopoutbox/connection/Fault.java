@@ -43,7 +43,7 @@ public record Fault(Kind kind, String detail) {
     KEY_LOST(
         "",
         "The table kabar_outbox has lost its primary key or its numbering, as after a move of the shop's database",
-        "As the table's owner, run repair-mysql.sql or repair-postgresql.sql from examples/sql; another repair can lose or repeat emails. See docs/operations/lost-key.md."),
+        "As the table's owner, run repair-mysql.sql or repair-postgresql.sql from examples/sql; another repair can lose or repeat emails. Do not run them if your application assigns the ids. See docs/operations/lost-key.md."),
     READ_ONLY(
         "25006|1290|1792|1836",
         "The shop's database is read-only",

@@ -25,7 +25,7 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
   }
 
   public List<Finding> warnings() {
-    return Stream.of(limitingPolicies(), publicGrants(), missingInsert())
+    return Stream.of(limitingPolicies(), publicGrants(), missingNumbering().or(this::missingInsert))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -42,6 +42,16 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
       }
       return false;
     }
+  }
+
+  /** The definition does not show whether the application assigns the ids, or its inserts fail. */
+  private Optional<Finding> missingNumbering() {
+    return shop.key().numbered()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.warning(
+                "The id of kabar_outbox has no AUTO_INCREMENT or identity, so Kabar inserts no rows, and a restore loses support's corrections and erasures.",
+                "If your application or a trigger assigns the ids, do not repair the table: a second counter would make the shop's inserts fail. Otherwise the shop cannot store emails until you repair it. See docs/operations/lost-key.md."));
   }
 
   private Optional<Finding> missingInsert() {

@@ -3,21 +3,16 @@ package id.kabar.orders.shopoutbox.connection;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 
 /**
- * What the table's definition guarantees about its ids. A damaged definition is reported at once,
- * but stops the reading only when a row has no id of its own.
+ * What the table's definition guarantees about its ids. A missing key is reported at once, but
+ * stops the reading only when a row has no id of its own.
  *
  * @param keyed whether a unique index includes the id
- * @param numbered whether the database gives each new row an id
+ * @param numbered whether the database gives each new row an id; otherwise the application must
  * @param isUnique whether the database rejects a repeated id, which a wider key does not
  */
 public record TableKey(boolean keyed, boolean numbered, boolean isUnique) {
 
-  public void requireNumbering() {
-    require(numbered, "id has no AUTO_INCREMENT or identity");
-  }
-
-  public void requireIntact() {
-    requireNumbering();
+  public void requireKey() {
     require(keyed, "id has no unique index");
   }
 

@@ -58,7 +58,7 @@ public class ChangeRows {
   }
 
   void probe(ShopConnection shop) {
-    mayInsert = shop.inTransaction(_ -> shop.access().mayInsert());
+    mayInsert = shop.inTransaction(_ -> shop.key().numbered() && shop.access().mayInsert());
   }
 
   /** Records whether the table keeps the changes, for the time after a restore. */
@@ -84,7 +84,9 @@ public class ChangeRows {
   }
 
   private int insert(ShopConnection shop, long now) {
-    shop.key().requireNumbering();
+    if (!shop.key().numbered()) { // the numbering may be gone since the last probe
+      return 0;
+    }
     var changes = kabar.sql(ChangeRowSql.TAKE_UNWRITTEN).param(now).query(Change.class).list();
     for (Change it : changes) {
       boolean kept =

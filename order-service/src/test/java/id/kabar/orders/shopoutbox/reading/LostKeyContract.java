@@ -49,17 +49,77 @@ abstract class LostKeyContract extends ShopOutboxContract {
     await().until(() -> reader.fault().isEmpty());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"key", "numbering"})
-  void lostKeyIsReportedButDelaysNoRowWithItsOwnId(String lost) throws IOException {
+  @Test
+  void lostKeyIsReportedButDelaysNoRowWithItsOwnId() throws IOException {
     insert("payment", "A", PAID);
-    Runnable damage = lost.equals("key") ? this::loseKey : this::loseNumbering;
-    damage.run();
+    loseKey();
 
     assertThat(drain()).containsExactly("done");
     assertIsReported();
 
     repair();
+    assertThat(doctor(kabar).toString()).contains("is usable");
+  }
+
+  @Test
+  void idsOfTheApplicationCauseOnlyAWarning() {
+    removeNumbering();
+    insertAt(1, 1, "payment", PAID);
+    drain();
+
+    requestErasure();
+    reader.housekeeping().prune(connection);
+    reader.housekeeping().writeChanges(connection);
+    insertAt(2, 2, "refund", REFUND);
+
+    assertThat(drain()).containsExactly("done", "done");
+    assertThat(outbox.backlog().problem()).isNull();
+    assertThat(
+            api.sql()
+                .queryForObject(
+                    "select changes_kept_since is null from row_comparison", Boolean.class))
+        .as("a restore does not rely on the table's corrections")
+        .isTrue();
+    assertThat(doctor(kabar))
+        .singleElement()
+        .matches(it -> it.severity() == Severity.WARNING)
+        .asString()
+        .contains("a restore loses", "do not repair", RUNBOOK)
+        .doesNotContain("grant insert");
+  }
+
+  @Test
+  void idsOfTheApplicationWorkAgainAfterARepairIsUndone() throws IOException {
+    removeNumbering();
+    insertAt(1, 1, "payment", PAID);
+    repair();
+    drain();
+    requestErasure();
+    reader.housekeeping().writeChanges(connection);
+    assertThatThrownBy(() -> insertAt(2, 2, "refund", REFUND)).hasStackTraceContaining("uplicate");
+    int written = column("id").size();
+
+    removeNumbering();
+    requestErasure();
+    reader.housekeeping().writeChanges(connection);
+    long highest = Long.parseLong(shop.texts("select max(id) from kabar_outbox").getFirst());
+    insertAt(highest + 1, 2, "refund", REFUND);
+
+    assertThat(drain()).hasSize(written + 1).containsOnly("done");
+    assertThat(outbox.backlog().problem()).isNull();
+  }
+
+  /** The key rejects every further row of the shop. */
+  @Test
+  void lostNumberingIsAnErrorOnceARowHasNoId() throws IOException {
+    loseNumbering();
+    insert("payment", "A", PAID);
+
+    assertIsReported();
+    assertThat(outbox.backlog().problem()).contains("application assigns");
+
+    repair();
+    assertThat(drain()).containsExactly("done");
     assertThat(doctor(kabar).toString()).contains("is usable");
   }
 
@@ -125,9 +185,7 @@ abstract class LostKeyContract extends ShopOutboxContract {
   void lostKeyPostponesKabarsOwnRows() throws IOException {
     drain();
     loseNumbering();
-    api.sql()
-        .update(
-            "insert into shop_change (id, type, payload) values (gen_random_uuid(), 'kabar-erasure', '{}')");
+    requestErasure();
 
     reader.housekeeping().writeChanges(connection);
     assertThat(column("type")).isEmpty();
@@ -242,6 +300,17 @@ abstract class LostKeyContract extends ShopOutboxContract {
   /** The default has the effect of WordPress's lenient SQL mode. */
   private void loseNumbering() {
     alter("alter id drop identity, alter id set default 0", "modify id bigint not null default 0");
+  }
+
+  private void removeNumbering() {
+    alter("alter id drop identity", "modify id bigint not null");
+  }
+
+  private void requestErasure() {
+    api.sql()
+        .update(
+            "insert into shop_change (id, type, payload) values (gen_random_uuid(), 'kabar-erasure', '{}')");
+    closing(() -> api.sql().update("delete from shop_change"));
   }
 
   private void alter(String postgres, String mysql) {
