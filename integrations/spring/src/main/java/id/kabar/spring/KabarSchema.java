@@ -34,8 +34,11 @@ public final class KabarSchema {
     }
   }
 
-  /** Returns every schema that has the table. In MySQL, a schema is a database. */
+  /** Returns every schema in which Kabar could read the table. In MySQL, that is a database. */
   static List<String> locations(Connection connection) throws SQLException {
+    if (Dialect.of(connection) == Dialect.H2) {
+      return List.of(); // Kabar cannot read H2, whose catalog's names also depend on the URL
+    }
     return Dialect.query(
         connection,
         "select table_schema from information_schema.tables where table_name = 'kabar_outbox'",

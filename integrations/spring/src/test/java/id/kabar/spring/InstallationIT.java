@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,6 +162,24 @@ class InstallationIT {
       shop.send(ANI);
 
       assertThat(new JdbcTemplate(orders).queryForList("select id from kabar_outbox")).hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DATABASE_TO_UPPER=false", "DATABASE_TO_LOWER=TRUE"})
+  void createsTheTableOnH2WithAnyCaseOfNames(String option) {
+    String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;" + option;
+    Flyway.configure()
+        .dataSource(url, "sa", "")
+        .defaultSchema("app")
+        .javaMigrations(new V7__Kabar_outbox())
+        .load()
+        .migrate();
+
+    try (var shop = new Shop("spring.datasource.url=" + url, "spring.flyway.default-schema=app")) {
+      shop.send(ANI);
+
+      assertThat(shop.rows()).hasSize(1);
     }
   }
 
