@@ -1,6 +1,7 @@
 package id.kabar.orders.shopoutbox.connection;
 
 import java.io.EOFException;
+import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -16,7 +17,11 @@ import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.transaction.TransactionException;
 
 /** Why the shop's outbox cannot be used, with the driver's message. */
-public record Fault(Kind kind, String detail) {
+public record Fault(Kind kind, String detail, String fix) {
+
+  public Fault(Kind kind, String detail) {
+    this(kind, detail, kind.fix);
+  }
 
   /** The names are the statuses of the health component. */
   public enum Kind {
@@ -108,12 +113,31 @@ public record Fault(Kind kind, String detail) {
   private static final Pattern ABOUT_LOGIN =
       Pattern.compile("authentication failed|no such user|server requested \\S+ authentication");
 
+  /** Supabase's pooler reports an unknown project or user as an internal error. */
+  private static final Pattern ABOUT_TENANT =
+      Pattern.compile("(?i)tenant( or |/)user .*not found|no tenant identifier");
+
+  private static final String NAME_THE_TENANT =
+      "For Supabase's pooler, set orders.shop-outbox.username to kabar.PROJECT, with the project's reference, and copy the pooler's host from the dashboard into orders.shop-outbox.url.";
+
+  private static final String LISTEN =
+      " It must listen on the URL's address: see listen_addresses (PostgreSQL) or the last bind-address (MySQL, MariaDB). For host.docker.internal, that is Docker's address, usually 172.17.0.1.";
+
   /** The drivers have no code for a TLS failure, and often no cause either. */
   static Fault ofConnecting(SQLException failure) {
     Fault fault = of(failure);
-    boolean unexplained = fault.kind == Kind.UNAVAILABLE || fault.kind == Kind.FAILING;
+    if (ABOUT_TENANT.matcher(fault.detail).find()) {
+      return new Fault(Kind.LOGIN_REJECTED, fault.detail, NAME_THE_TENANT);
+    }
+    if (fault.kind != Kind.UNAVAILABLE && fault.kind != Kind.FAILING) {
+      return fault;
+    }
+    Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
+    if (root instanceof ConnectException) {
+      return new Fault(Kind.UNAVAILABLE, fault.detail, Kind.UNAVAILABLE.fix + LISTEN);
+    }
     boolean tls =
-        switch (NestedExceptionUtils.getMostSpecificCause(failure)) {
+        switch (root) {
           case SocketException _,
               SocketTimeoutException _,
               UnknownHostException _,
@@ -122,12 +146,11 @@ public record Fault(Kind kind, String detail) {
           case SSLException _, GeneralSecurityException _ -> true;
           default -> ABOUT_TLS.matcher(fault.detail).find();
         };
-    if (unexplained && tls) {
+    if (tls) {
       return new Fault(Kind.TLS_FAILED, fault.detail);
     }
-    return unexplained && ABOUT_LOGIN.matcher(fault.detail).find()
-        ? new Fault(Kind.LOGIN_REJECTED, fault.detail)
-        : fault;
+    boolean login = ABOUT_LOGIN.matcher(fault.detail).find();
+    return new Fault(login ? Kind.LOGIN_REJECTED : Kind.UNAVAILABLE, fault.detail);
   }
 
   public static Fault of(Throwable failure) {
@@ -178,8 +201,8 @@ public record Fault(Kind kind, String detail) {
     return kind.cause + " (" + detail + ").";
   }
 
-  public String fix() {
-    return kind.fix;
+  Fault withNote(String note) {
+    return new Fault(kind, detail + "; " + note, fix);
   }
 
   @Override

@@ -101,7 +101,7 @@ final class HandshakeLimit {
 
   private synchronized Fault countLogin(Fault cause) {
     long seconds = pauseAfter(++rejectedLogins, MAX_LOGIN_PAUSE_SECONDS);
-    fault = new Fault(cause.kind(), cause.detail() + "; followed by a pause of " + seconds + " s");
+    fault = cause.withNote("followed by a pause of " + seconds + " s");
     return fault;
   }
 
@@ -114,11 +114,11 @@ final class HandshakeLimit {
   private synchronized Fault count(Fault cause) {
     long seconds = pauseAfter(++failures, MAX_PAUSE_SECONDS);
     String pause =
-        "; failed handshake %s of at most %s, followed by a pause of %s s"
+        "failed handshake %s of at most %s, followed by a pause of %s s"
             .formatted(failures, MAX_FAILURES, seconds);
     fault =
         failures < MAX_FAILURES
-            ? new Fault(cause.kind(), cause.detail() + pause)
+            ? cause.withNote(pause)
             : new Fault(Fault.Kind.STOPPED, cause.toString());
     return fault;
   }

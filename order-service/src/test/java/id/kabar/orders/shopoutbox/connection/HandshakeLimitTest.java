@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import id.kabar.orders.shopoutbox.reading.ShopOutboxContract;
 import id.kabar.testservers.Database;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,6 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real driver, and a server that sends a few bytes and hangs up. */
 class HandshakeLimitTest {
@@ -24,6 +27,7 @@ class HandshakeLimitTest {
   @AutoClose private final ServerSocket server;
 
   private final AtomicInteger connections = new AtomicInteger();
+  private String driver = "mysql";
   private String parameters = "sslMode=verify-full";
   private long now;
   private final HandshakeLimit limit = new HandshakeLimit(() -> now);
@@ -86,6 +90,46 @@ class HandshakeLimitTest {
     assertThat(connections).hasValue(47);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"mysql", "postgresql"})
+  void closedPortNamesTheListeningAddress(String name) throws IOException {
+    driver = name;
+    server.close();
+
+    assertThat(attempt().fix()).contains("bind-address", "listen_addresses", "Docker's address");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Tenant or user not found",
+        "(ENOTFOUND) tenant/user kabar.sslproject not found",
+        "(ENOIDENTIFIER) no tenant identifier provided (external_id or sni_hostname required)"
+      })
+  void unknownTenantOfSupabaseIsARejectedLogin(String message) {
+    respondWithInternalError(message);
+
+    assertThat(attempts(60, Duration.ofSeconds(1))).containsOnly(Fault.Kind.LOGIN_REJECTED);
+    assertThat(connections).hasValue(4);
+    assertThat(attempt().toString()).contains(message, "kabar.PROJECT");
+  }
+
+  @Test
+  void unknownFailureToConnectDoesNotBlameTheTable() {
+    respondWithInternalError("Max client connections reached");
+
+    assertThat(attempt().toString())
+        .contains("Max client", "orders.shop-outbox.url")
+        .doesNotContain("binlog_format", "kabar_outbox");
+  }
+
+  private void respondWithInternalError(String message) {
+    driver = "postgresql";
+    parameters = "sslmode=disable";
+    String fields = "SFATAL\0CXX000\0M" + message + "\0\0";
+    respondWith("E\0\0\0" + (char) (fields.length() + 4) + fields);
+  }
+
   private void respondWith(String bytes) {
     Thread.startVirtualThread(
         new FutureTask<>(
@@ -93,19 +137,27 @@ class HandshakeLimitTest {
               while (true) { // until the server is closed
                 try (Socket client = server.accept()) {
                   connections.incrementAndGet();
+                  if (driver.equals("postgresql")) {
+                    var startup = new DataInputStream(client.getInputStream());
+                    startup.skipNBytes(startup.readInt() - 4L);
+                  }
                   client.getOutputStream().write(bytes.getBytes(ISO_8859_1));
                 }
               }
             }));
   }
 
-  private List<Fault.Kind> attempts(int count, Duration interval) {
-    String url = "jdbc:mysql://127.0.0.1:" + server.getLocalPort() + "/shop?" + parameters;
+  private Fault attempt() {
+    String url = "jdbc:" + driver + "://127.0.0.1:" + server.getLocalPort() + "/shop?" + parameters;
     ShopOutboxSettings settings = ShopOutboxContract.settings(new Database(url, "kabar", "kabar"));
+    return Fault.of(catchThrowable(() -> limit.connect(settings)));
+  }
+
+  private List<Fault.Kind> attempts(int count, Duration interval) {
     return Stream.generate(
             () -> {
               now += interval.toNanos();
-              return Fault.of(catchThrowable(() -> limit.connect(settings))).kind();
+              return attempt().kind();
             })
         .limit(count)
         .toList();
