@@ -10,6 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HostSetupTest {
 
@@ -43,6 +45,36 @@ class HostSetupTest {
 
     assertThat(server.folder.read("secrets/shop.sql")).contains("on `my-``shop`.kabar_outbox");
     assertThat(server.folder.read(HostSetup.FILE)).contains("[mysqld]").doesNotContain("pg_hba");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"postgres, postgresql@.service, postgresql", "mysql, mysql, mysql"})
+  void startsTheDatabaseAfterDocker(String scheme, String edited, String restarted) {
+    write(scheme + "://localhost/shop");
+
+    assertThat(server.folder.read(HostSetup.FILE))
+        .containsSubsequence(
+            "Create the table",
+            "secrets/shop.sql",
+            "ufw allow",
+            "systemctl edit " + edited,
+            "[Unit]",
+            "After=docker.service",
+            "systemctl restart " + restarted);
+  }
+
+  @Test
+  void warnsThatMysqlNeedsDockersAddressToStart() {
+    write("mysql://localhost/shop");
+
+    assertThat(server.folder.read(HostSetup.FILE))
+        .containsSubsequence(
+            "Replace the line",
+            "mysqld.cnf",
+            "50-server.cnf",
+            "does not start",
+            "firewall blocks port 3306",
+            "0.0.0.0");
   }
 
   @Test
