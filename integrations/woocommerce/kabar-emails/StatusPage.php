@@ -180,19 +180,18 @@ final class StatusPage
         $database = '`' . str_replace('`', '``', DB_NAME) . '`';
 
         $this->step([
-            __("Run this as the database's administrator.", 'kabar-emails'),
-            __('Replace change-me with a new password, here and below.', 'kabar-emails'),
+            __("As the database's administrator, run secrets/shop.sql from Kabar's server folder.", 'kabar-emails'),
+            __('Without that file, create the user kabar with a new password, and run this.', 'kabar-emails'),
         ], [
-            "create user 'kabar'@'%' identified by 'change-me';",
             "grant select, insert, update, delete on $database.kabar_outbox to 'kabar'@'%';",
         ]);
         $this->step([
-            __("Add this to Kabar's order-service.env.", 'kabar-emails'),
+            __("Without that file, also add this to Kabar's order-service.env.", 'kabar-emails'),
+            __("Set ORDERS_SHOP_OUTBOX_PASSWORD there to the user's password.", 'kabar-emails'),
             __('Change the host if Kabar reaches the database by another name.', 'kabar-emails'),
         ], [
             "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://$server/" . DB_NAME,
             'ORDERS_SHOP_OUTBOX_USERNAME=kabar',
-            'ORDERS_SHOP_OUTBOX_PASSWORD=change-me',
         ]);
     }
 
