@@ -109,7 +109,11 @@ public final class ShopOutbox implements Callable<Integer> {
           orders.post("/shop-outbox/" + id + "/retry", corrected),
           _ ->
               Terminal.good(
-                  "Row %s is waiting again; `kabar shop-outbox` lists it if it fails.", id));
+                  "Row %s is waiting again; `kabar shop-outbox` lists it if it fails.%s",
+                  id,
+                  corrected == null
+                      ? " If its payload is gone or wrong, add `--payload FILE`."
+                      : ""));
     }
     if (retryAll) {
       call.print(

@@ -63,7 +63,8 @@ class ShopOutboxTest {
     InputStream stdin = System.in;
     System.setIn(new ByteArrayInputStream(PAYLOAD.getBytes(UTF_8)));
     try (var deployment = new FakeDeployment("{\"rows\": 1}")) {
-      deployment.kabar("shop-outbox", "--retry", "1", "2");
+      assertThat(deployment.kabar("shop-outbox", "--retry", "1", "2").output())
+          .contains("--payload");
       deployment.kabar("shop-outbox", "--retry", "3", "--payload", file.toString());
       deployment.kabar("shop-outbox", "--retry", "4", "--payload", "-");
       deployment.kabar("shop-outbox", "--retry-all");
