@@ -180,7 +180,7 @@ class EmailController {
       return new TestResult(true, id, null);
     } catch (EmailNotSent e) {
       log.info("The test email of operator {} failed: {}", operator.getName(), e.report().masked());
-      return new TestResult(false, e.report().describe(), e.report().settings());
+      return new TestResult(false, e.report().describe(), e.whatToCheck());
     }
   }
 

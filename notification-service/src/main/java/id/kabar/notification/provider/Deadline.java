@@ -38,8 +38,7 @@ public final class Deadline {
       if (e.report().status() != null || System.nanoTime() - started < limit.toNanos()) {
         throw e;
       }
-      throw new EmailNotSent(
-          e.report().withText("No complete response within " + limit.toMillis() + " ms"));
+      throw e.withText("No complete response within " + limit.toMillis() + " ms");
     } finally {
       timer.cancel(false);
       deadline.finish();

@@ -174,7 +174,7 @@ public final class SelectedProvider {
             case Email built -> built.attachments().stream().map(Attachment::name).toList();
             case RawEmail raw -> MimeTree.fileNames(raw.message());
           };
-      throw files.isEmpty() ? e : withoutFileNames(e.report(), files);
+      throw files.isEmpty() ? e : withoutFileNames(e, files);
     }
   }
 
@@ -189,13 +189,13 @@ public final class SelectedProvider {
   }
 
   /** A file name is personal data, and erasure does not reach logs or the text of a failure. */
-  private static EmailNotSent withoutFileNames(FailureReport report, List<String> files) {
+  private static EmailNotSent withoutFileNames(EmailNotSent failure, List<String> files) {
     String names =
         files.stream()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .map(Pattern::quote)
             .collect(Collectors.joining("|", "(?U)(?<!\\w)(?:", ")(?!\\w)"));
-    return new EmailNotSent(report.withText(report.text().replaceAll(names, "***")));
+    return failure.withText(failure.report().text().replaceAll(names, "***"));
   }
 
   /** See {@link EmailProvider#checkLogin()}. */

@@ -7,9 +7,8 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
-import id.kabar.notification.provider.Meaning;
-import id.kabar.notification.provider.Reply;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.provider.smtp.SmtpAdvice.Greeting;
 import jakarta.mail.Address;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
@@ -56,6 +55,7 @@ final class SmtpConnection extends SMTPTransport {
   private @Nullable FailureReport rejection;
   private Handover handover = Handover.NONE;
   private boolean needsUtf8;
+  private Greeting greeting = Greeting.NONE;
   private boolean loggedIn;
   private boolean hasDelivered;
 
@@ -177,6 +177,9 @@ final class SmtpConnection extends SMTPTransport {
 
   @Override
   protected int readServerResponse() throws MessagingException {
+    if (greeting == Greeting.NONE && !isSSL()) {
+      greeting = Greeting.AWAITED_WITHOUT_TLS;
+    }
     int code = super.readServerResponse();
     if (code == 334 && login instanceof SmtpLogin.Token) {
       // XOAUTH2 reports an error as a challenge. The rejection follows an empty response.
@@ -186,6 +189,7 @@ final class SmtpConnection extends SMTPTransport {
     String reply = new String(getLastServerResponse().getBytes(ISO_8859_1), UTF_8);
     Matcher negative = NEGATIVE_REPLY.matcher(reply);
     if (code / 100 == 2) {
+      greeting = Greeting.RECEIVED;
       rejection = null; // such as a rejected EHLO that HELO has replaced
       loggedIn |= code == 235;
       return stage == Stage.END_OF_DATA ? 250 : code;
@@ -241,20 +245,9 @@ final class SmtpConnection extends SMTPTransport {
   }
 
   private EmailNotSent notSent(FailureReport report) {
-    return new EmailNotSent(report.withSettings(whatToCheck(report)));
-  }
-
-  private String whatToCheck(FailureReport report) {
-    return switch (report.stage()) {
-      case CONNECT -> "spring.mail.host and spring.mail.port";
-      case TLS ->
-          "spring.mail.host, spring.mail.port, spring.mail.ssl.bundle and spring.mail.properties.mail.smtp.starttls.required";
-      case LOGIN -> login.settingsAfter(report);
-      default ->
-          new Reply(report.describe()).meaning() == Meaning.DOMAIN_AUTHENTICATION
-              ? "the SPF, DKIM and DMARC records of the sender's domain"
-              : "email.from, " + login.settings();
-    };
+    String required =
+        session.getProperty("mail." + getURLName().getProtocol() + ".starttls.required");
+    return new SmtpAdvice(login, greeting, Boolean.parseBoolean(required)).addTo(report);
   }
 
   private static String cause(Exception thrown) {

@@ -76,10 +76,7 @@ final class SmtpServer {
       try {
         return connect(candidates.getLast());
       } catch (EmailNotSent second) {
-        throw new EmailNotSent(
-            second
-                .report()
-                .withText(second.report().text() + "; first tried " + e.report().text()));
+        throw second.withText(second.report().text() + "; first tried " + e.report().text());
       }
     }
   }

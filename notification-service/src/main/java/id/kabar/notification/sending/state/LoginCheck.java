@@ -1,10 +1,13 @@
 package id.kabar.notification.sending.state;
 
+import id.kabar.notification.provider.Deadline;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,15 +35,25 @@ record LoginCheck(
   }
 
   static List<LoginCheck> runAll(EmailProviders providers) {
+    return runAll(providers, SelectedProvider::maxCallTime);
+  }
+
+  static List<LoginCheck> runAll(
+      EmailProviders providers, Function<SelectedProvider, Duration> limit) {
     return providers.all().stream()
-        .map(each -> run(each, each.equals(providers.primary()) ? Role.PRIMARY : Role.FALLBACK))
+        .map(
+            each ->
+                run(
+                    each,
+                    each.equals(providers.primary()) ? Role.PRIMARY : Role.FALLBACK,
+                    limit.apply(each)))
         .toList();
   }
 
-  private static LoginCheck run(SelectedProvider provider, Role role) {
+  private static LoginCheck run(SelectedProvider provider, Role role, Duration limit) {
     boolean keys = provider.supportsIdempotencyKeys();
     try {
-      Optional<String> verified = provider.checkLogin();
+      Optional<String> verified = Deadline.within(limit, provider::checkLogin);
       return new LoginCheck(
           provider.name(),
           role,
@@ -50,7 +63,7 @@ record LoginCheck(
           keys);
     } catch (EmailNotSent e) {
       return new LoginCheck(
-          provider.name(), role, Verdict.FAILED, e.report().masked(), e.report().settings(), keys);
+          provider.name(), role, Verdict.FAILED, e.report().masked(), e.whatToCheck(), keys);
     }
   }
 }

@@ -5,6 +5,7 @@ import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +17,9 @@ import org.springframework.stereotype.Component;
 record ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailSettings settings)
     implements Diagnostic {
 
+  /** Below the 20 s of a whole diagnostic, whose timeout would name no setting. */
+  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(18);
+
   @Override
   public String name() {
     return "provider";
@@ -24,7 +28,7 @@ record ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailS
   @Override
   public List<Finding> run() {
     List<Finding> findings = new ArrayList<>();
-    LoginCheck.runAll(providers).forEach(check -> findings.add(login(check)));
+    LoginCheck.runAll(providers, _ -> LOGIN_LIMIT).forEach(check -> findings.add(login(check)));
     providers.all().forEach(provider -> limitsForMessages(provider).ifPresent(findings::add));
     findings.add(state(sending.refresh()));
     if (settings.redirectTo() != null) {
@@ -90,7 +94,8 @@ record ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailS
               "If a restore has paused it, run kabar restore FILE --continue with that backup. Otherwise run kabar notifications resume --reason TEXT.");
       case REFUSED ->
           Finding.error(
-              suspended, "Fix the account or the setting; sending then resumes automatically.");
+              suspended,
+              "Fix the account or the setting; sending then resumes automatically. kabar email test --to ADDRESS may name the setting more precisely.");
       case OUTAGE ->
           Finding.error(suspended, "Check the provider's status and the network path to it.");
       case THROTTLED ->

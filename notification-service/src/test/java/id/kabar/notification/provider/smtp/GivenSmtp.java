@@ -79,6 +79,14 @@ final class GivenSmtp implements AfterEachCallback {
         .report();
   }
 
+  static String adviceOf(EmailProvider provider, String recipient) {
+    return String.valueOf(
+        assertThatExceptionOfType(EmailNotSent.class)
+            .isThrownBy(() -> send(provider, recipient))
+            .actual()
+            .whatToCheck());
+  }
+
   /** Parses a message whose first part is its text. */
   static List<Attachment> attachmentsOf(String message) throws MessagingException, IOException {
     var parsed = new MimeMessage(null, new ByteArrayInputStream(message.getBytes(UTF_8)));

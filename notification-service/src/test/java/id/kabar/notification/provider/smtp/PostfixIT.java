@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.smtp;
 
+import static id.kabar.notification.provider.smtp.GivenSmtp.adviceOf;
 import static id.kabar.notification.provider.smtp.GivenSmtp.emailTo;
 import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
 import static id.kabar.notification.provider.smtp.GivenSmtp.send;
@@ -43,6 +44,7 @@ class PostfixIT {
   private static final String BUDI = "budi@example.com";
   private static final String SARI = "sari@example.com";
   private static final int DEFAULT_SIZE_LIMIT = 10_240_000;
+  private static final String PROPERTY = "spring.mail.properties.mail.smtp.";
 
   private static Postfix postfix;
 
@@ -152,6 +154,73 @@ class PostfixIT {
     send(provider(required, bundle, trusted), BUDI);
 
     assertThat(awaitEmails(BUDI)).singleElement().asString().contains("with ESMTPSA");
+  }
+
+  /** By default, Postfix delays this rejection until it knows the recipient. */
+  @ParameterizedTest
+  @CsvSource({"yes", "no"})
+  void namesTheSettingForARejectedEhloName(String delayed) throws IOException {
+    try (Postfix relay =
+        relay(
+            "smtpd_delay_reject = " + delayed,
+            "smtpd_helo_restrictions = check_helo_access inline:{toko.example=REJECT}")) {
+      assertThat(adviceOf(given.provider(relay.port()), BUDI)).startsWith(PROPERTY + "localhost");
+
+      assertDelivers(relay, PROPERTY + "localhost=server.example");
+    }
+  }
+
+  @Test
+  void namesTheProtocolForImplicitTlsOnAnotherPort() throws IOException {
+    try (Postfix relay = relay("smtpd_tls_wrappermode = yes")) {
+      assertThat(adviceOf(given.provider(relay.port(), "email.smtp.timeout=1s"), BUDI))
+          .contains("spring.mail.protocol=smtps");
+
+      assertDelivers(
+          relay,
+          "spring.mail.protocol=smtps",
+          "spring.mail.ssl.bundle=mail",
+          "spring.ssl.bundle.pem.mail.truststore.certificate=file:" + relay.certificate());
+    }
+  }
+
+  @Test
+  void namesTheProtocolForAPortWithoutImplicitTls() {
+    assertThat(adviceOf(provider("spring.mail.protocol=smtps"), BUDI))
+        .contains("spring.mail.protocol");
+  }
+
+  @Test
+  void namesUnencryptedSendingOnlyForABrokenStarttlsWithoutALogin() throws IOException {
+    String off = PROPERTY + "starttls.enable=false";
+    try (Postfix relay = relay("smtpd_tls_chain_files =", "smtpd_tls_cert_file = /missing.pem")) {
+      assertThat(adviceOf(given.provider(relay.port()), BUDI)).contains(off, "unencrypted");
+      assertThat(
+              List.of(
+                  given.provider(
+                      relay.port(), "spring.mail.username=shop", "spring.mail.password=secret"),
+                  given.provider(relay.port(), PROPERTY + "starttls.required=true"),
+                  given.provider(postfix.port(), PROPERTY + "starttls.enable=true"))) // untrusted
+          .allSatisfy(it -> assertThat(adviceOf(it, BUDI)).doesNotContain("starttls.enable"));
+
+      assertDelivers(relay, off);
+    }
+  }
+
+  /** A Postfix that requires neither TLS nor a login. */
+  private static Postfix relay(String... settings) throws IOException {
+    return Postfix.start(
+        List.of(BUDI),
+        "smtpd_tls_security_level = may",
+        "mynetworks = 127.0.0.1",
+        "smtpd_relay_restrictions = permit_mynetworks, reject",
+        "smtpd_sender_restrictions =",
+        String.join("\n", settings));
+  }
+
+  private void assertDelivers(Postfix relay, String... settings) {
+    send(given.provider(relay.port(), settings), BUDI);
+    await().atMost(Duration.ofMinutes(1)).until(() -> relay.emailsOf(BUDI).size() == 1);
   }
 
   private EmailProvider provider(String... settings) {

@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.smtp;
 
+import static id.kabar.notification.provider.smtp.GivenSmtp.adviceOf;
 import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,6 +40,46 @@ class SmtpSettingsTest {
   void greetsWithTheSendersDomainByDefault(String setting, String name) {
     given.provider(server.port(), setting).checkLogin();
     assertThat(server.lines()).startsWith("EHLO " + name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EHLO, 550 Bad HELO - Host impersonating domain name, true",
+    "EHLO, 550 You are not me, true",
+    "EHLO, 421 4.7.0 Try again later (EHLO), true",
+    "MAIL, 550 Access denied - Invalid HELO name, true",
+    "EHLO, 421 Shutting down, false",
+    "greeting, 554 No service, false",
+    "RCPT, 550 5.1.1 <helo@ehlo.example> is unknown; helo=<toko.example>, false",
+    "RCPT, 550 5.7.23 SPF failed for HELO and MAIL FROM, false"
+  })
+  void namesTheEhloSettingOnlyIfItsNameIsRejected(String command, String reply, boolean named) {
+    server.to(command, reply).to("HELO", reply);
+
+    String advice = adviceOf(given.provider(server.port()), "budi@example.com");
+
+    assertThat(advice.contains("mail.smtp.localhost")).as(advice).isEqualTo(named);
+  }
+
+  @Test
+  void adviceIsNoPartOfTheStoredRefusal() {
+    server.to("EHLO", "550 Bad HELO").to("HELO", "550 Bad HELO");
+
+    assertThat(failureOf(given.provider(server.port()), "budi@example.com").settings())
+        .isEqualTo("spring.mail.host and spring.mail.port");
+  }
+
+  @Test
+  void suggestsImplicitTlsOnlyIfAnOpenPortDoesNotGreet() {
+    var provider = given.provider(server.port());
+    server.to("EHLO", ScriptedSmtp.CLOSES);
+    assertThat(adviceOf(provider, "budi@example.com")).doesNotContain("protocol");
+
+    server.to(ScriptedSmtp.GREETING, ScriptedSmtp.CLOSES);
+    assertThat(adviceOf(provider, "budi@example.com")).contains("spring.mail.protocol=smtps");
+
+    server.close();
+    assertThat(adviceOf(provider, "budi@example.com")).doesNotContain("protocol");
   }
 
   @ParameterizedTest

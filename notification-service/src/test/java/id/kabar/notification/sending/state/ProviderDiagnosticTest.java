@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.EmailProviders;
+import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.provider.Stage;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class ProviderDiagnosticTest {
@@ -64,6 +69,29 @@ class ProviderDiagnosticTest {
     assertThat(finding.fix())
         .containsSubsequence(
             "If a restore", "restore FILE --continue", "Otherwise", "notifications resume");
+  }
+
+  @Test
+  void loginToASilentServerEndsEarlyWithItsAdvice() {
+    EmailProvider silent = mock();
+    when(silent.checkLogin())
+        .then(
+            _ -> {
+              while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+              }
+              throw new EmailNotSent(
+                  FailureReport.noResponse(Stage.CONNECT, "closed"), "the protocol");
+            });
+    EmailProviders providers = mock();
+    when(providers.all())
+        .thenReturn(
+            List.of(new SelectedProvider("smtp", silent, Duration.ofSeconds(10), Duration.ZERO)));
+
+    LoginCheck check = LoginCheck.runAll(providers, _ -> Duration.ofMillis(20)).getFirst();
+
+    assertThat(check.detail()).contains("within 20 ms");
+    assertThat(check.settings()).isEqualTo("the protocol");
   }
 
   private static List<Finding> run(SelectedProvider... all) {
