@@ -189,7 +189,11 @@ public class EmailKinds implements KnownKinds {
   }
 
   private EmailKind ofType(@Nullable String type) {
-    EmailKind kind = type == null ? null : byType.get(type);
+    if (type == null || type.isBlank()) { // no default: a refund has all fields of a payment
+      throw new UnreadableRecord(
+          "the header ce_type is missing; for a payment, set it to " + EventTypes.RECEIPT);
+    }
+    EmailKind kind = byType.get(type);
     if (kind == null) {
       throw new UnreadableRecord("ce_type is not one of " + String.join(", ", byType.keySet()));
     }

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -218,10 +219,31 @@ class EmailKindsTest {
 
   @ParameterizedTest
   @NullAndEmptySource
+  @ValueSource(strings = " ")
+  void namesTheMissingHeaderAndItsValueForAPayment(String type) {
+    assertThatExceptionOfType(UnreadableRecord.class)
+        .isThrownBy(() -> CONTENT.kinds.read(type, EVENT.getBytes(UTF_8)))
+        .withMessage("the header ce_type is missing; for a payment, set it to " + TYPE);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"OrderPaid", "id.kabar.OrderPaid.v2", "id.kabar.OrderMoved.v1"})
   void rejectsUnknownTypes(String type) {
     assertThatExceptionOfType(UnreadableRecord.class)
-        .isThrownBy(() -> CONTENT.kinds.read(type, EVENT.getBytes(UTF_8)));
+        .isThrownBy(() -> CONTENT.kinds.read(type, EVENT.getBytes(UTF_8)))
+        .withMessageContainingAll("is not one of", TYPE);
+  }
+
+  @Test
+  void readsTheManualsRecordForTheConsoleProducer() throws IOException {
+    Matcher record =
+        Pattern.compile("'ce_type:(\\S+)' (\\S+)[^']+'(.+?)'")
+            .matcher(Files.readString(Path.of("../docs/reference/events.md")));
+    assertThat(record.find()).isTrue();
+
+    Envelope envelope = CONTENT.kinds.read(record.group(1), record.group(3).getBytes(UTF_8));
+
+    assertThat(envelope.orderId()).hasToString(record.group(2));
   }
 
   @Test
