@@ -11,6 +11,7 @@ import id.kabar.notification.store.Overdue;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
@@ -45,16 +46,19 @@ record ArrivalConditions(
       return found; // reconciliation fails for the same cause
     }
     found.add(orderService(false));
-    found.add(
-        new Observation(
-            Alert.RECONCILIATION_FAILING,
-            events.reconciliationFails(),
-            "Kabar cannot detect late or missing events."));
+    found.add(reconciliation());
     events
         .unpublishedFor(Flow.LATE_AFTER)
         .ifPresent(late -> found.add(of(Alert.OUTBOX_LATE, late)));
     events.unreadFor(Flow.LATE_AFTER).ifPresent(late -> found.add(of(Alert.EVENTS_UNREAD, late)));
     return found;
+  }
+
+  private Observation reconciliation() {
+    String effect = "Kabar cannot detect late or missing events.";
+    Optional<String> failure = events.reconciliationFailure();
+    String cause = failure.map(why -> effect + " " + why).orElse(effect);
+    return new Observation(Alert.RECONCILIATION_FAILING, failure.isPresent(), effect, cause, null);
   }
 
   /** The request also times out when the shop's database hangs. */

@@ -49,8 +49,7 @@ record Flow(
 
     private static Cause of(Observation observed) {
       Alert alert = observed.alert();
-      String detail = observed.delay() == null ? observed.detail() : observed.delay().cause();
-      return new Cause(alert, alert.problem(), detail, alert.advice());
+      return new Cause(alert, alert.problem(), observed.cause(), alert.advice());
     }
   }
 

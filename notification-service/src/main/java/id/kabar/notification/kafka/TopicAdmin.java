@@ -147,7 +147,7 @@ class TopicAdmin implements DisposableBean {
     } catch (ExecutionException e) {
       throw e.getCause() instanceof KafkaException known ? known : new KafkaException(e.getCause());
     } catch (TimeoutException e) {
-      throw new KafkaException(e);
+      throw new org.apache.kafka.common.errors.TimeoutException(e);
     } catch (InterruptedException e) {
       throw new InterruptException(e); // restores the interrupt flag
     }

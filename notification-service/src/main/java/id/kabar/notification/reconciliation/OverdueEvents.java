@@ -15,6 +15,9 @@ public class OverdueEvents {
 
   private static final String OVERDUE = SqlFile.read(OverdueEvents.class, "overdue-events.sql");
 
+  /** Outlasts a broker's restart or the election of a leader. */
+  private static final Duration TOLERATED_TASK_FAILURE = Duration.ofSeconds(30);
+
   private final JdbcClient jdbc;
   private final ExpectedEvents expected;
   private final ReconciliationReports reports;
@@ -36,10 +39,14 @@ public class OverdueEvents {
     return settings.enabled();
   }
 
-  /** Whether the latest comparison failed or is too old. All instances agree on it. */
-  public boolean reconciliationFails() {
-    Status status = reports.status();
-    return settings.enabled() && (status.problem() != null || status.stale());
+  /**
+   * Present if the latest comparison failed or is too old, or a task of this instance keeps
+   * failing. In an idle shop, only such a task notices that Kafka is unavailable.
+   */
+  public Optional<String> reconciliationFailure() {
+    return settings.enabled()
+        ? Optional.ofNullable(reports.failure(reports.status(), TOLERATED_TASK_FAILURE))
+        : Optional.empty();
   }
 
   /** The events that were lost and are not yet recovered. */

@@ -1,5 +1,6 @@
 package id.kabar.notification.reconciliation;
 
+import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toMap;
 
 import id.kabar.notification.content.EmailKinds;
@@ -18,7 +19,9 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
@@ -171,7 +174,11 @@ class Reconciler {
   static String causeOf(RuntimeException e) {
     return switch (e) {
       case OrderServiceException failure -> failure.getMessage();
-      case KafkaException _ -> "Kafka request failed: " + e;
+      case TimeoutException _ -> "Kafka does not respond";
+      case KafkaException _ -> {
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
+        yield "Kafka request failed: " + requireNonNullElse(cause.getMessage(), cause.toString());
+      }
       case DataAccessException _, TransactionException _ ->
           "database request failed: " + DatabaseErrors.describe(e);
       default -> e.toString();

@@ -6,6 +6,7 @@ import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.settings.ReconciliationSettings;
 import id.kabar.support.database.SqlFile;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ class ReconciliationReports {
   private final ExpectedEvents expected;
   private final Gaps gaps;
   private final LedgerCheckpoints ledger;
-  private final ReconciliationTasks tasks;
+  private final TaskFailures failures;
   private final ReconciliationSettings settings;
 
   ReconciliationReports(
@@ -42,13 +43,13 @@ class ReconciliationReports {
       ExpectedEvents expected,
       Gaps gaps,
       LedgerCheckpoints ledger,
-      ReconciliationTasks tasks,
+      TaskFailures failures,
       ReconciliationSettings settings) {
     this.jdbc = jdbc;
     this.expected = expected;
     this.gaps = gaps;
     this.ledger = ledger;
-    this.tasks = tasks;
+    this.failures = failures;
     this.settings = settings;
   }
 
@@ -79,8 +80,13 @@ class ReconciliationReports {
     if (!settings.enabled()) {
       return "Reconciliation is off, so lost events are not detected; set notification.reconciliation.enabled=true";
     }
-    return tasks
-        .failure()
+    return failure(status, Duration.ZERO);
+  }
+
+  /** Why reconciliation fails. A task of this instance counts once it has failed for this long. */
+  @Nullable String failure(Status status, Duration tolerated) {
+    return failures
+        .lasting(tolerated)
         .or(() -> Optional.ofNullable(status.problem()))
         .orElse(
             status.stale()

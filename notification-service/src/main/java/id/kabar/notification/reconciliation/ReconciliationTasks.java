@@ -8,9 +8,6 @@ import id.kabar.notification.settings.ReconciliationSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,8 +16,8 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.stereotype.Component;
 
 /**
- * Runs restore detection and reconciliation periodically, and keeps their latest failures. They are
- * not {@code @Scheduled} methods, because the checkpoint must be copied until the last email of a
+ * Runs restore detection and reconciliation periodically, and records their failures. They are not
+ * {@code @Scheduled} methods, because the checkpoint must be copied until the last email of a
  * shutdown has been sent.
  */
 @Component
@@ -37,7 +34,7 @@ class ReconciliationTasks implements SmartLifecycle {
   private final UnrecordedEvents unrecorded;
   private final Reconciler reconciler;
   private final String copyTask;
-  private final Map<String, String> failures = new ConcurrentSkipListMap<>();
+  private final TaskFailures failures;
   private final List<Future<?>> scheduled = new ArrayList<>();
   private volatile boolean running;
 
@@ -48,6 +45,7 @@ class ReconciliationTasks implements SmartLifecycle {
       LedgerVerifier verifier,
       UnrecordedEvents unrecorded,
       Reconciler reconciler,
+      TaskFailures failures,
       CheckpointCopy copy) {
     this.scheduler = scheduler;
     this.settings = settings;
@@ -55,13 +53,9 @@ class ReconciliationTasks implements SmartLifecycle {
     this.verifier = verifier;
     this.unrecorded = unrecorded;
     this.reconciler = reconciler;
+    this.failures = failures;
     this.copyTask =
         "copy the ledger checkpoint to Kafka (requires Read on group " + copy.group() + ")";
-  }
-
-  /** Why a task of this instance currently fails. */
-  Optional<String> failure() {
-    return failures.values().stream().findFirst();
   }
 
   @Override
@@ -91,12 +85,12 @@ class ReconciliationTasks implements SmartLifecycle {
   private void run(String name, Runnable task) {
     try {
       task.run();
-      if (failures.remove(name) != null) {
+      if (failures.clear(name)) {
         log.info("Reconciliation task recovered: {}", name);
       }
     } catch (RuntimeException e) {
       String failure = "Failed to " + name + ": " + Reconciler.causeOf(e);
-      if (failures.put(name, failure) == null && isRunning()) {
+      if (failures.record(name, failure) && isRunning()) {
         log.warn("{}; retrying", failure);
         log.debug("Stack trace of that failure", e);
       }

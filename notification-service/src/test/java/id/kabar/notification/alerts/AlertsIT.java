@@ -258,7 +258,7 @@ class AlertsIT extends SeveralInstances {
               givenUnpublishedEvents(
                   instance.getBean(JdbcClient.class), problem, afterFeed, sinceSuccess);
 
-              assertThat(events.reconciliationFails()).isEqualTo(fails);
+              assertThat(events.reconciliationFailure().isPresent()).isEqualTo(fails);
               assertThat(events.unpublishedFor(Duration.ofHours(1)).map(Overdue::count))
                   .isEqualTo(Optional.ofNullable(late));
             });

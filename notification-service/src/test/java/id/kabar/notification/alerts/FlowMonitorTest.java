@@ -146,6 +146,17 @@ class FlowMonitorTest {
   }
 
   @Test
+  void operatorsLearnWhyReconciliationFailsButTheChatDoesNot() {
+    given("failing");
+
+    assertThat(monitor.current().causes().getFirst().detail()).endsWith("Kafka does not respond");
+    assertThat(ofArrival.observe())
+        .filteredOn(Observation::holds)
+        .extracting(Observation::detail)
+        .containsExactly("Kabar cannot detect late or missing events.");
+  }
+
+  @Test
   void onlyOperatorsGetTheProvidersText() {
     suspend(SuspensionReason.REFUSED, false);
 
@@ -254,7 +265,8 @@ class FlowMonitorTest {
       case "unread" -> when(events.unreadFor(Flow.LATE_AFTER)).thenReturn(Optional.of(LATE));
       case "unpublished" ->
           when(events.unpublishedFor(Flow.LATE_AFTER)).thenReturn(Optional.of(LATE));
-      case "failing" -> when(events.reconciliationFails()).thenReturn(true);
+      case "failing" ->
+          when(events.reconciliationFailure()).thenReturn(Optional.of("Kafka does not respond"));
       case "disabled" -> when(events.areTracked()).thenReturn(false);
       case "late-rows" -> when(orders.shopOutbox()).thenReturn(withFailedRows(true));
       case "no-grant" -> when(orders.shopOutbox()).thenReturn(ShopOutbox.unreadable("no grant"));
