@@ -11,8 +11,8 @@ const body = byId('rows');
 /** @param {ListedEmail} email */
 const rowId = email => `row-${email.id}`;
 
-/** @param {ListedEmail} email */
-const numberOf = ({ orderNumber, reference, key, orderId }) => orderNumber ?? reference ?? key ?? `No number (${orderId.slice(0, 8)})`;
+/** An id begins with its time, so only its end tells orders apart. @param {ListedEmail} email */
+const numberOf = ({ orderNumber, reference, key, orderId }) => orderNumber ?? reference ?? key ?? `No number (…${orderId.slice(-8)})`;
 
 /** @param {ListedEmail} email */
 function newRow(email) {

@@ -53,6 +53,15 @@ class EmailListPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void orderWithoutANumberIsNamedByTheEndOfItsId() {
+    records().paid(event, UUID.fromString("01a2d711-7a3e-7c11-8a52-3f1d2b6c9e02"));
+    awaitSent(event);
+    open("");
+
+    assertThat(browser.find("#row-" + event + " a").getText()).isEqualTo("No number (…2b6c9e02)");
+  }
+
+  @Test
   void phoneShowsTheFirstEmailBelowTheBanner() {
     awaitSent(records().paid());
     post("/provider/pause", "{\"reason\":\"maintenance\"}").expect(200);
