@@ -27,7 +27,7 @@ public class OutageHold {
     this.parameters =
         Map.of(
             "detail",
-            "the provider was unavailable for longer than notification.outage.dead-letter-after",
+            "the provider was unavailable for a long time",
             "lifetime",
             providers.claimLifetime().toString(),
             "keyWindows",

@@ -155,6 +155,8 @@ class OrderingIT {
   void keepsTheSequenceThroughAnOutageThatDeadLettersBoth() {
     store.enqueue(receipt, refund);
     assertThat(store.outageHold.deadLetterWaiting()).isTrue();
+    assertThat(store.texts("select detail from dead_letter"))
+        .containsOnly("the provider was unavailable for a long time");
 
     redrive(refund);
     store.run("update inbox set since = now() - interval '1 hour'");

@@ -125,6 +125,17 @@ class OverviewPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void lastTileIsNamedAfterTheListThatItCounts() {
+    open("operator");
+    assertThat(browser.find("#stage-dead a").getDomProperty("textContent"))
+        .isEqualTo("Needs attention");
+
+    browser.click("#stage-dead a");
+
+    browser.shows(".tabs [aria-current=page]", "Needs attention");
+  }
+
+  @Test
   void supportIsToldWhoTheOverviewIsFor() {
     open("agent");
 
