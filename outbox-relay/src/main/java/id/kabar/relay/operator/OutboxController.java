@@ -4,6 +4,8 @@ import static id.kabar.relay.operator.OperatorProblems.requireReason;
 
 import id.kabar.relay.monitoring.OutboxMonitor;
 import id.kabar.relay.monitoring.OutboxStatus;
+import id.kabar.relay.publish.Availability;
+import id.kabar.relay.publish.Broker;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows the outbox, and pauses and resumes all its relays. */
 @RestController
 @RequestMapping("/outbox")
-record OutboxController(RelayPause pause, OutboxMonitor monitor) {
+record OutboxController(RelayPause pause, OutboxMonitor monitor, Broker broker) {
 
   private static final Logger log = LoggerFactory.getLogger(OutboxController.class);
 
@@ -30,6 +32,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
    * @param relays with sessions on this outbox, of all replicas
    * @param workers database sessions that publish, of all relays
    * @param paused null while the relays may publish
+   * @param kafkaOutage null unless this relay has found that it cannot publish to Kafka
    * @param doorbell whether this relay receives notifications: hears, deaf or off
    */
   record Status(
@@ -40,6 +43,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
       int relays,
       int workers,
       RelayPause.@Nullable Pause paused,
+      Availability.@Nullable Outage kafkaOutage,
       String doorbell,
       int archiveDaysAhead,
       int replays,
@@ -70,6 +74,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor) {
         outbox.relays(),
         outbox.workers(),
         pause.paused(),
+        broker.outage(),
         monitor.wakeUpState(),
         outbox.archiveDaysAhead(),
         outbox.replays(),

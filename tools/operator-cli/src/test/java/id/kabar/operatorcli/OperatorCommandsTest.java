@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -179,12 +180,74 @@ class OperatorCommandsTest {
   void dryRunListsRejectionsWithTheirReasons() throws IOException {
     String response =
         """
-        {"dryRun":true,"matched":3,"refusals":{"TOO_MANY_REPLAYS":1},"job":null,
+        {"dryRun":true,"matched":4,"replayed":2,"notLookedAt":1,"forced":{"OUTCOME_UNKNOWN":2},
+          "refusals":{"TOO_MANY_REPLAYS":1},"job":null,
           "refused":[{"id":9,"reason":"TOO_MANY_REPLAYS","explanation":"It came back."}]}
         """;
     assertThat(output(response, "dead-letters", "replay", "7", "9", "--dry-run"))
-        .containsPattern("dryRun +true\nmatched +3\nrefusals.TOO_MANY_REPLAYS +1\n")
-        .contains("9  TOO_MANY_REPLAYS  It came back.");
+        .startsWith("Would replay 2 of the 4 open dead letters that matched.\n")
+        .contains(
+            "Forced despite OUTCOME_UNKNOWN: 2.",
+            "Skipped because of TOO_MANY_REPLAYS: 1.",
+            "9  TOO_MANY_REPLAYS  It came back.",
+            "Beyond the limit: 1.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --all    | "state":"DONE","replayed":3,"today":{"RESOLVED":2,"REPLAYED":1}      | Replay 3 is done: 2 sent, 1 being sent.
+          --all    | "state":"DONE","replayed":1,"refused":2,"today":{"OPEN":1}           | Replay 3 is done: 1 failed again, 2 skipped.
+          --all    | "state":"DONE","replayed":1,"today":{}                               | Replay 3 is done: 1 replaced by a new email or still unreadable.
+          --all    | "state":"CANCELLED","replayed":1,"waiting":4,"today":{"DISCARDED":1} | Replay 3 is cancelled: 1 discarded, 4 left open.
+          --detach | "state":"DONE"                                                       | Replay 3 has started.
+          --json   | "state":"DONE"                                                       | { "id" : 3, "state" : "DONE" }
+          """)
+  void replayBeginsWithItsResult(String option, String job, String expected) throws IOException {
+    String started = "{\"matched\":5,\"job\":{\"id\":3,\"state\":\"RUNNING\"}}";
+    try (var deployment =
+        new FakeDeployment(
+            request -> request.startsWith("POST") ? started : "{\"id\":3," + job + "}")) {
+      CommandRun run = deployment.kabar("dead-letters", "replay", "--kind=receipt", option);
+
+      assertThat(run.output().replaceAll("\\s+", " ")).startsWith(expected);
+    }
+  }
+
+  @Test
+  void replaySaysWhatItWaitsFor() throws IOException {
+    Iterator<String> responses =
+        List.of(
+                "{'job':{'id':3}}",
+                "{'state':'RUNNING','waitsFor':'sending to the provider to resume'}",
+                "{'state':'DONE'}")
+            .iterator();
+    try (var deployment = new FakeDeployment(_ -> responses.next().replace('\'', '"'))) {
+      assertThat(deployment.kabar("dead-letters", "replay", "7").errors())
+          .contains("Replay 3 is waiting for sending to the provider to resume.");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "pending":0,"paused":null,"kafkaOutage":null     | No event waits in the outbox.
+          "pending":0,"kafkaOutage":{"since":"12:00"}      | This relay cannot publish to Kafka (since 12:00). Waiting events: 0.
+          "paused":{"operator":"dewi","reason":"5% {due}"} | Publishing is paused by dewi: 5% {due}
+          "pending":3,"due":2,"oldestDueSeconds":70        | Waiting events: 3; the oldest that is due has waited 70 s.
+          "pending":3,"due":0,"parked":1                   | Waiting events: 3; none can be published now. Parked events: 1.
+          """)
+  void outboxStatusBeginsWithItsResult(String fields, String expected) throws IOException {
+    String status = "{" + fields + ",\"relays\":2,\"doorbell\":\"hears\"}";
+
+    assertThat(output(status, "outbox", "status").replaceAll("\\s+", " "))
+        .startsWith(expected)
+        .contains("relays 2", "wake-up notifications arriving")
+        .doesNotContain("doorbell");
   }
 
   @Test

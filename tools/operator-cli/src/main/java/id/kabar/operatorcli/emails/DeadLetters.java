@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -209,16 +209,18 @@ public final class DeadLetters implements Callable<Integer> {
     @Option(names = "--require-match", description = "Exit with 1 if no open dead letter matched.")
     boolean requireMatch;
 
-    /** Prints the last response, and returns the exit code for the service's first one. */
+    /**
+     * Prints the last response as JSON, or the first and the last as text. Returns the exit code.
+     */
     final int post(
         OperatorCall call,
         String route,
         BiFunction<ServiceClient, JsonNode, JsonNode> followUp,
-        Consumer<JsonNode> asText) {
+        BiConsumer<JsonNode, JsonNode> asText) {
       try (Deployment deployment = call.deployment()) {
         ServiceClient service = deployment.operator(NOTIFICATION_SERVICE);
         JsonNode report = service.post(PATH + route, this);
-        call.print(followUp.apply(service, report), asText);
+        call.print(followUp.apply(service, report), last -> asText.accept(report, last));
         if (requireMatch && report.required("matched").asLong() == 0) {
           Terminal.error("No open dead letter matched.");
           return 1;
@@ -307,7 +309,8 @@ public final class DeadLetters implements Callable<Integer> {
           JsonNode job = report.path("job");
           return job.isObject() && !detach ? awaitEnd(service, text(job, "id")) : report;
         },
-        Table::print);
+        (report, last) ->
+            ReplayReport.print(report, last.equals(report) ? report.path("job") : last));
   }
 
   /**
@@ -333,7 +336,7 @@ public final class DeadLetters implements Callable<Integer> {
         return job;
       }
       String waits = text(job, "waitsFor");
-      if (waits.startsWith("the provider") && !waits.equals(shown)) {
+      if (job.hasNonNull("waitsFor") && !waits.equals(shown)) {
         System.err.printf("Replay %s is waiting for %s.%n", id, waits); // stdout may be JSON
       }
       shown = waits;
@@ -347,7 +350,8 @@ public final class DeadLetters implements Callable<Integer> {
       throw new IllegalArgumentException("Discarding dead letters requires --reason.");
     }
     selection.require();
-    return selection.post(call, "/discard", (_, report) -> report, Table::print);
+    return selection.post(
+        call, "/discard", (_, report) -> report, (report, _) -> Table.print(report));
   }
 
   @Command(description = "Record that emails with an unknown outcome arrived; they count as sent.")
@@ -357,7 +361,7 @@ public final class DeadLetters implements Callable<Integer> {
         call,
         "/arrived",
         (_, report) -> report,
-        report -> printArrivals(report, selection.ids != null));
+        (report, _) -> printArrivals(report, selection.ids != null));
   }
 
   private static void printArrivals(JsonNode report, boolean byId) {

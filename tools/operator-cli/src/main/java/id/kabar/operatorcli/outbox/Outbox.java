@@ -88,7 +88,7 @@ public final class Outbox {
 
   @Command(description = "Show the backlog, the relays and whether publishing is paused.")
   void status(@Mixin OperatorCall call) {
-    call.get("/outbox");
+    call.get("/outbox", OutboxReport::print);
   }
 
   @Command(description = "List events that could not be published, with their errors.")
