@@ -3,7 +3,11 @@ package id.kabar.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import id.kabar.orders.outbox.Outbox;
+import id.kabar.support.logging.Story;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,6 +17,8 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 @WholeService
 @ExtendWith(OutputCaptureExtension.class)
@@ -26,12 +32,12 @@ class LogsIT {
 
   @BeforeEach
   void logEachEvent() {
-    logging.setLogLevel("id.kabar.orders.outbox", LogLevel.DEBUG);
+    logging.setLogLevel(Story.LOGGER, LogLevel.DEBUG);
   }
 
   @AfterEach
   void resetLogLevel() {
-    logging.setLogLevel("id.kabar.orders.outbox", null);
+    logging.setLogLevel(Story.LOGGER, null);
   }
 
   @Test
@@ -57,8 +63,36 @@ class LogsIT {
     duringAnOutage(order);
 
     assertThat(output.getAll())
-        .contains("Committed OrderPaid", id, "A request failed", "The database is not available")
+        .contains(
+            "Recorded OrderPaid in the outbox [aggregate=" + id,
+            "A request failed",
+            "The database is not available")
         .doesNotContain(SEEDED);
+  }
+
+  @Test
+  void eventIsLoggedOnlyAfterItsCommit(
+      @Autowired Outbox outbox,
+      @Autowired PlatformTransactionManager transactions,
+      CapturedOutput output) {
+    UUID id = UUID.randomUUID();
+    var event = new Outbox.Event(id, "Invoice", "invoice-1", "Issued", "{}", Map.of());
+    var transaction = new TransactionTemplate(transactions);
+
+    transaction.executeWithoutResult(
+        status -> {
+          outbox.append(event);
+          status.setRollbackOnly();
+        });
+    transaction.executeWithoutResult(
+        _ -> {
+          outbox.append(event);
+          assertThat(output).doesNotContain(id.toString());
+        });
+
+    assertThat(output)
+        .containsOnlyOnce("Recorded Issued in the outbox [aggregate=invoice-1 event=" + id + "]");
+    shop.database().execute("delete from outbox_event where aggregate_id = 'invoice-1'");
   }
 
   /** PostgreSQL's message on a broken constraint quotes the whole row. */

@@ -9,6 +9,7 @@ import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.PayloadPages;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.logging.Story;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
@@ -23,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +89,9 @@ class DeadLetterCopies {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Outgoing(
       long id,
+      @Nullable UUID orderId,
+      @Nullable UUID eventId,
+      String cause,
       OffsetDateTime failedAt,
       String topic,
       @Nullable Integer partition,
@@ -155,6 +160,7 @@ class DeadLetterCopies {
           copies.add(
               new TopicCopy(
                   deadLetter.id(), deadLetter.failedAt(), position.partition(), position.offset()));
+          logPublished(deadLetter, position);
         } catch (ExecutionException | TimeoutException e) {
           notPublished(deadLetter, e);
         }
@@ -174,6 +180,18 @@ class DeadLetterCopies {
       return kafka.send(record);
     } catch (KafkaException | org.springframework.kafka.KafkaException e) {
       return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Dead letters that database functions open have only this line in their story. */
+  private static void logPublished(Outgoing deadLetter, RecordMetadata copy) {
+    if (Story.isEnabled()) {
+      String position = Story.position(copy.topic(), copy.partition(), copy.offset());
+      Story.log(
+          deadLetter.orderId(),
+          deadLetter.eventId(),
+          "Published dead letter %s (%s) to %s"
+              .formatted(deadLetter.id(), deadLetter.cause(), position));
     }
   }
 
@@ -209,6 +227,9 @@ class DeadLetterCopies {
     DeadLetterHeaders.put(headers, DeadLetterHeaders.ID, row.getLong("id"));
     return new Outgoing(
         row.getLong("id"),
+        row.getObject("order_id", UUID.class),
+        row.getObject("event_id", UUID.class),
+        row.getString("cause"),
         row.getObject("last_failed_at", OffsetDateTime.class),
         settings.topics().deadLetters(),
         partition,

@@ -18,6 +18,7 @@ import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.logging.Story;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -219,14 +220,16 @@ public class Claims {
           statements.query(
               CLAIM,
               parameters,
-              (row, _) ->
-                  new Inspected(
-                      row.getString("status").equals("CLAIMED")
-                          ? email(row, token, mode, request.lane(), now)
-                          : null,
-                      row.getString("status"),
-                      row.getBoolean("replayed"),
-                      row.getBoolean("secret")));
+              (row, _) -> {
+                logIfDuplicate(row);
+                return new Inspected(
+                    row.getString("status").equals("CLAIMED")
+                        ? email(row, token, mode, request.lane(), now)
+                        : null,
+                    row.getString("status"),
+                    row.getBoolean("replayed"),
+                    row.getBoolean("secret"));
+              });
       rows.stream()
           .filter(row -> row.email() != null)
           .forEach(row -> secretsTurn.put(request.lane(), !row.secret()));
@@ -318,6 +321,15 @@ public class Claims {
         now,
         new RequestForm(
             SenderForm.valueOf(row.getString("sender_form")), row.getBoolean("former_bodies")));
+  }
+
+  private static void logIfDuplicate(ResultSet row) throws SQLException {
+    if (Story.isEnabled() && row.getString("status").equals("DUPLICATE")) {
+      Story.log(
+          row.getString("order_id"),
+          row.getObject("event_id", UUID.class),
+          "Skipped a duplicate that was already queued");
+    }
   }
 
   /** A dead letter taken from the topic may carry another event, which would then be sent twice. */

@@ -16,10 +16,13 @@ import id.kabar.notification.store.Overdue;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.logging.Story;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,10 @@ public class Inbox {
   private static final String PENDING = SqlFile.read(Inbox.class, "pending.sql");
   private static final String RESET_DUE_TIMES = SqlFile.read(Inbox.class, "reset-due-times.sql");
 
-  private record Counts(int added, int withheld) {}
+  /**
+   * @param addedIds empty unless the story is logged
+   */
+  private record Enqueued(int added, int withheld, List<UUID> addedIds) {}
 
   private final QueueStatements statements;
   private final QueueMetrics metrics;
@@ -55,16 +61,44 @@ public class Inbox {
   public int enqueue(List<NewEmail> emails) {
     List<Row> rows =
         IntStream.range(0, emails.size()).mapToObj(i -> row(i, emails.get(i))).toList();
-    Counts counts =
+    boolean story = Story.isEnabled();
+    Enqueued enqueued =
         statements
             .query(
                 ENQUEUE,
-                Map.of("emails", Rows.of(rows)),
-                (row, _) -> new Counts(row.getInt("added"), row.getInt("withheld")))
+                Map.of("emails", Rows.of(rows), "story", story),
+                (row, _) ->
+                    new Enqueued(
+                        row.getInt("added"),
+                        row.getInt("withheld"),
+                        story ? List.of((UUID[]) row.getArray("added_ids").getArray()) : List.of()))
             .getFirst();
-    metrics.duplicates((long) emails.size() - counts.added());
-    metrics.deadLettered(Cause.OUTCOME_UNKNOWN, counts.withheld());
-    return counts.added();
+    metrics.duplicates((long) emails.size() - enqueued.added());
+    metrics.deadLettered(Cause.OUTCOME_UNKNOWN, enqueued.withheld());
+    if (story) {
+      logArrivals(emails, enqueued.addedIds());
+    }
+    return enqueued.added();
+  }
+
+  /** Of several records with one event id, the statement adds the first. */
+  private static void logArrivals(List<NewEmail> emails, List<UUID> addedIds) {
+    Set<UUID> added = new HashSet<>(addedIds);
+    for (NewEmail email : emails) {
+      Envelope event = email.envelope();
+      Origin origin = email.origin();
+      String what = email.position().copyOf() == null ? "the email" : "the shop's copy";
+      String from =
+          origin == null
+              ? ""
+              : " from " + Story.position(origin.topic(), origin.partition(), origin.offset());
+      Story.log(
+          event.orderId(),
+          event.eventId(),
+          added.remove(event.eventId())
+              ? "Queued " + what + from
+              : "Skipped a duplicate" + from + "; its event id is already known");
+    }
   }
 
   /**

@@ -7,6 +7,7 @@ import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.logging.Story;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -26,7 +27,10 @@ public class Results {
 
   private static final String MARK_SENT = SqlFile.read(Results.class, "mark-sent.sql");
   private static final String MARK_SENT_BY_EVIDENCE =
-      "select mark_sent_by_evidence(:event, :message, :at)";
+      """
+      select mark_sent_by_evidence(:event, :message, :at),
+             (select order_id from processed_event where event_id = :event)
+      """;
   private static final String MARK_ERASED = "select mark_erased(:events)";
   private static final String RELEASE = SqlFile.read(Results.class, "release.sql");
 
@@ -43,6 +47,8 @@ public class Results {
       Duration ago,
       String warnings,
       boolean senderReplaced) {}
+
+  private record Evidence(boolean marked, @Nullable UUID orderId) {}
 
   private record ReleaseRow(
       UUID eventId,
@@ -115,9 +121,17 @@ public class Results {
             storableId(messageId),
             "at",
             acceptedAt.atOffset(ZoneOffset.UTC));
-    return statements
-        .query(MARK_SENT_BY_EVIDENCE, parameters, (row, _) -> row.getBoolean(1))
-        .getFirst();
+    Evidence evidence =
+        statements
+            .query(
+                MARK_SENT_BY_EVIDENCE,
+                parameters,
+                (row, _) -> new Evidence(row.getBoolean(1), row.getObject(2, UUID.class)))
+            .getFirst();
+    if (evidence.marked()) {
+      Story.log(evidence.orderId(), eventId, "Confirmed as sent by the provider or an operator");
+    }
+    return evidence.marked();
   }
 
   /** Closes the emails of erased customers without sending them. */

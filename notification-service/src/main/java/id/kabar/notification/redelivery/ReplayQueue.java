@@ -4,7 +4,10 @@ import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.Refusal;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.logging.Story;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,9 +64,33 @@ class ReplayQueue {
     parameters.put("kind", kind.name());
     parameters.put("job", job);
     parameters.put("force", force);
-    int replayed = statements.query(REPLAY, parameters, (row, _) -> row.getInt(1)).getFirst();
+    parameters.put("story", Story.isEnabled());
+    int replayed =
+        statements
+            .query(
+                REPLAY,
+                parameters,
+                (row, _) -> {
+                  logReplayed(row, kind);
+                  return row.getInt(1);
+                })
+            .getFirst();
     count(kind, replayed);
     return replayed;
+  }
+
+  private static void logReplayed(ResultSet row, ReplayKind kind) throws SQLException {
+    String step =
+        switch (kind) {
+          case REPLAY -> "Replayed the dead letter at an operator's request";
+          case REDRIVE -> "Replayed the dead letter automatically";
+          case PROBE -> "Replayed the dead letter automatically, to probe the provider";
+        };
+    UUID[] events = (UUID[]) row.getArray("event_ids").getArray();
+    UUID[] orders = (UUID[]) row.getArray("order_ids").getArray();
+    for (int i = 0; i < events.length; i++) {
+      Story.log(orders[i], events[i], step);
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package id.kabar.notification.redelivery;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.logging.Story;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -34,6 +35,7 @@ class ResendQueue {
         .param("supersedes", resend.supersedes().toArray(Long[]::new))
         .query()
         .singleRow();
+    Story.log(event.orderId(), event.eventId(), "Recorded a resend under a new event id");
     inbox.enqueue(List.of(resend.email()));
   }
 }

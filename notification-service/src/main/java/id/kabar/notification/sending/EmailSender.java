@@ -58,7 +58,8 @@ class EmailSender {
 
   Result send(ClaimedEmail email, Route route, @Nullable Draft draft) {
     var warnings = new RenderWarnings();
-    Outcome outcome = observe(email, () -> warnings.during(() -> attempt(email, route, draft)));
+    Outcome outcome =
+        observe(email, route, () -> warnings.during(() -> attempt(email, route, draft)));
     if (email.probe() && !(outcome.called() && route.state().equals(sending))) {
       sending.onProbeSkipped(); // it has not tested the primary provider
     }
@@ -79,7 +80,7 @@ class EmailSender {
   }
 
   /** Times and logs the attempt, in the trace of its event. */
-  private Outcome observe(ClaimedEmail email, Supplier<Outcome> attempt) {
+  private Outcome observe(ClaimedEmail email, Route route, Supplier<Outcome> attempt) {
     var trace = new ReceiverContext<Map<String, String>>(Map::get);
     trace.setCarrier(email.trace());
     Observation observation =
@@ -88,6 +89,7 @@ class EmailSender {
         () -> {
           Outcome outcome = attempt.get();
           observation.lowCardinalityKeyValue("outcome", outcome.tag());
+          AttemptStory.ended(outcome.result(), route);
           if (outcome.result() instanceof Failed(var _, FailedAttempt failure)) {
             log.warn(
                 "Dead-lettered event {} of order {}: {}, {}",

@@ -194,6 +194,7 @@ class ProviderCalls {
       if (!mayCall()) {
         throw new CallFailed(previous, false);
       }
+      AttemptStory.callRetried(claimed, previous);
     }
 
     /** The adapter calls this just before the provider can accept the email. */

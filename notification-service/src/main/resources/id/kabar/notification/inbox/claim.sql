@@ -87,6 +87,6 @@ with due as materialized (
    on c.event = event_id
  order by turn)
 union all
-select status, event_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null
+select status, event_id, order_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null
 from inspected
 where status <> 'READY'

@@ -20,6 +20,7 @@ with arrived as materialized (
     returning event_id
 )
 select (select count(*) from added) as added,
+       case when :story then array(table added) end as added_ids, -- for the log
        account_for_lost_data(array(select whole_row from arrived), added => array(table added),
                              unsent => array(select event_id from arrived where state = 'UNSENT'),
                              repeated => array(select event_id from arrived where state = 'UNSENT' and repeats_lost_request(whole_row))) as withheld

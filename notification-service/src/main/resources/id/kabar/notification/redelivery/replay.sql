@@ -34,4 +34,6 @@ with paced as materialized (
     from paced
     where cast(:job as bigint) is null
 )
-select replay_dead_letters(array(select id from paced), :kind, (select jsonb_object_agg(id, due) from paced))
+select replay_dead_letters(array(select id from paced), :kind, (select jsonb_object_agg(id, due) from paced)),
+       array(select event_id from paced where :story order by place) as event_ids, -- for the log
+       array(select order_id from paced where :story order by place) as order_ids

@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
+import id.kabar.notification.redelivery.GivenReplays;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
+import id.kabar.testservers.StoryLines;
 import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +32,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The transitions of one email, including those that race or follow a crash. */
 @Tag("slow")
@@ -85,6 +90,50 @@ class TransitionsIT {
                 Stream.concat(Stream.of(stale), current.stream()).toList(), "smtp", List.of()))
         .hasSize(2)
         .containsExactlyInAnyOrderElementsOf(current);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void logsEachTransitionWithTheOrderAndWarnsOncePerBatch(CapturedOutput output) {
+    NewEmail next = receipt();
+    var replays = new GivenReplays(store);
+    try (var story = new StoryLines()) {
+      store.enqueue(email, next, next);
+      store.outageHold.deadLetterWaiting();
+      store.outageHold.deadLetterWaiting();
+      replays.redrive(id(next));
+      replays.redrive(id(next));
+      replays.force(id(email));
+      store.results.markSentByEvidence(id(next), "m", Instant.now());
+      store.results.markSentByEvidence(id(next), "m", Instant.now());
+
+      String duplicate = "Skipped a duplicate; its event id is already known";
+      String deadLetter = "Became a dead letter (PROVIDER_UNAVAILABLE) in a long outage";
+      assertThat(story.of(email.envelope().orderId(), id(email)))
+          .containsExactly(
+              duplicate, deadLetter, "Replayed the dead letter at an operator's request");
+      assertThat(story.of(next.envelope().orderId(), id(next)))
+          .containsExactly(
+              "Queued the email",
+              duplicate,
+              deadLetter,
+              "Replayed the dead letter automatically",
+              "Confirmed as sent by the provider or an operator");
+      assertThat(output).containsOnlyOnce("became dead letters").contains("dead letters: 2");
+    }
+  }
+
+  @Test
+  void logsADuplicateThatOnlyTheClaimFinds() {
+    store.retry(store.claimOnly(email), Cause.PROVIDER_UNAVAILABLE);
+    store.run(
+        "update processed_event set state = 'SENT', sent_at = now(), provider_message_id = 'm'");
+    try (var story = new StoryLines()) {
+      assertThat(store.claim()).isEmpty();
+
+      assertThat(story.of(email.envelope().orderId(), id(email)))
+          .containsExactly("Skipped a duplicate that was already queued");
+    }
   }
 
   @Test

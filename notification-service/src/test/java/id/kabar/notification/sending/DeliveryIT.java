@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
+import id.kabar.testservers.StoryLines;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -169,6 +170,37 @@ class DeliveryIT extends RunningService {
     events.forEach(this::awaitSent);
     assertThat(events).allMatch(event -> PROVIDER.callsFor(event) == 1);
     assertThat(connectionsMissed()).isEqualTo(missed);
+  }
+
+  @Test
+  @Tag("slow")
+  void logsEachAttemptAndWhatFollowsItWithoutTheReply() {
+    UUID order = UUID.randomUUID();
+    UUID rejected = UUID.randomUUID();
+    UUID sent = UUID.randomUUID();
+    try (var story = new StoryLines()) {
+      PROVIDER.answers(422);
+      PROVIDER.answersOnceFor(rejected, 409);
+      records().paid(rejected, order);
+      awaitDeadLetter(rejected, "OPEN REJECTED");
+      PROVIDER.accepts();
+      PROVIDER.answersOnceFor(sent, 503);
+      records().paid(sent, order);
+      awaitSent(sent);
+      eventually().until(() -> story.of(order, rejected), lines -> lines.size() == 4);
+
+      assertThat(story.of(order, rejected))
+          .map(line -> line.replaceAll("\\S+, partition .*|\\d+ ms|(?<=letter )\\d+", "#"))
+          .containsExactlyInAnyOrder(
+              "Queued the email from #",
+              "Attempt has an unknown outcome (PROVIDER_UNAVAILABLE, status 409); next attempt in #",
+              "Attempt failed (REJECTED, status 422); the email becomes a dead letter",
+              "Published dead letter # (REJECTED) to #");
+      assertThat(story.of(order, sent))
+          .containsSubsequence(
+              "Call failed (PROVIDER_UNAVAILABLE, status 503); calling again",
+              "Accepted by the provider (http)");
+    }
   }
 
   @Test

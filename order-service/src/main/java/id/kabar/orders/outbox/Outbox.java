@@ -2,6 +2,7 @@ package id.kabar.orders.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.support.logging.Story;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.Tracer;
@@ -10,8 +11,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -26,7 +25,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class Outbox {
 
-  private static final Logger log = LoggerFactory.getLogger(Outbox.class);
   private static final String TRACEPARENT = "traceparent";
 
   /**
@@ -105,13 +103,15 @@ public class Outbox {
         .param("payload", event.payload())
         .param("headers", headers)
         .update();
+    if (Story.isEnabled()) {
+      Story.log(event.aggregateId(), event.id(), "Recorded " + event.type() + " in the outbox");
+    }
     TransactionSynchronizationManager.registerSynchronization(
         new TransactionSynchronization() {
           @Override
           public void afterCommit() {
             wakeUps.committed();
             metrics.counter("outbox.appended", "type", event.type()).increment();
-            log.debug("Committed {}", event);
           }
         });
   }

@@ -1,9 +1,13 @@
 package id.kabar.relay.publish;
 
+import static java.util.Objects.requireNonNull;
+
 import id.kabar.relay.RelaySettings;
 import id.kabar.relay.outbox.Claim;
 import id.kabar.relay.outbox.Outbox;
+import id.kabar.relay.outbox.Outbox.Confirmed;
 import id.kabar.relay.outbox.Outbox.Rejected;
+import id.kabar.support.logging.Story;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -97,7 +101,18 @@ final class OutboxRelay implements AutoCloseable {
     long start = System.nanoTime();
     Publisher.Result result = publisher.publish(claim.events());
     metrics.sent(Duration.ofNanos(System.nanoTime() - start));
+    if (Story.isEnabled()) {
+      result.confirmed().forEach(this::logPublished);
+    }
     return result;
+  }
+
+  /** Before the marking, because the record is in Kafka even if that fails. */
+  private void logPublished(Confirmed confirmed) {
+    Claim.Event event = confirmed.event();
+    String topic = requireNonNull(settings.topicOf(event.eventType()));
+    String position = Story.position(topic, confirmed.partition(), confirmed.offset());
+    Story.log(event.aggregateId(), event.id(), "Published to " + position);
   }
 
   private void markPublished(Outbox outbox, Publisher.Result result) throws SQLException {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.relay.outbox.GivenOutbox;
 import id.kabar.relay.publish.GivenTopic.Message;
+import id.kabar.testservers.StoryLines;
 import id.kabar.testservers.TestKafka;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -43,6 +44,24 @@ class RelayIT {
         .containsEntry("traceparent", "00-ab-cd-01");
     assertThat(outbox.pending()).isZero();
     assertThat(outbox.texts("select payload::text from outbox_archive")).containsExactly(payload);
+  }
+
+  @Test
+  void logsThePlaceOfEachPublishedEventOnOneLine() throws SQLException {
+    GivenTopic topic = GivenTopic.fresh();
+    UUID published = outbox.append("OrderPaid", "two\nlines", "{}");
+    UUID parked = outbox.append("Unrouted", "b", "{}");
+
+    try (var story = new StoryLines();
+        GivenRelay relay = GivenRelay.withLongTimeouts(outbox, topic)) {
+      relay.relayUntilIdle();
+
+      String partition = outbox.texts("select partition from outbox_archive").getFirst();
+      assertThat(story.of("two?lines", published))
+          .containsExactly(
+              "Published to " + topic.name() + ", partition " + partition + ", offset 0");
+      assertThat(story.of("b", parked)).isEmpty();
+    }
   }
 
   /** Only the broker finds it; a smaller one shares a batch with others. */

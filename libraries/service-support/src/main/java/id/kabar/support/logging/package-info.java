@@ -1,4 +1,4 @@
-/** Keeps customers' data out of the logs. */
+/** Logs the steps of an email, and keeps customers' data out of the logs. */
 @NullMarked
 package id.kabar.support.logging;
 

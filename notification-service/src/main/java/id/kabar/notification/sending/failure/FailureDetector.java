@@ -223,7 +223,7 @@ public final class FailureDetector {
         && workedAt - history.since() < 0;
   }
 
-  private boolean isBreakerTripped() {
+  public boolean isBreakerTripped() {
     CircuitBreaker.State state = breaker.getState();
     return state == CircuitBreaker.State.OPEN || state == CircuitBreaker.State.HALF_OPEN;
   }

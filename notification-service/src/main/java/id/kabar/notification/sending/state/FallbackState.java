@@ -70,7 +70,10 @@ final class FallbackState extends ProviderState {
       suspension = new Suspension(failure, before == null ? now : before.since(), now.plus(pause));
       restartRamp();
       if (before == null) {
-        log.warn("The fallback provider is suspended: {}", failure.detail());
+        log.warn(
+            "The fallback provider is suspended{}: {}",
+            detector.isBreakerTripped() ? " by its circuit breaker" : "",
+            failure.detail());
       }
     }
     return failure;

@@ -68,7 +68,12 @@ public class SendingState extends ProviderState {
       switch (now.reason()) {
         case null -> log.info("Sending resumed");
         case REFUSED -> log.error("Sending suspended: {}", now.describe());
-        default -> log.warn("Sending suspended: {}", now.describe());
+        default -> {
+          // After another suspension, one failed probe changes the reason without the breaker.
+          boolean breaker = now.reason() == SuspensionReason.OUTAGE && before.reason() == null;
+          log.warn(
+              "Sending suspended{}: {}", breaker ? " by the circuit breaker" : "", now.describe());
+        }
       }
     }
   }

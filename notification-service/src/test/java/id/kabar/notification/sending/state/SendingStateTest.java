@@ -14,13 +14,17 @@ import id.kabar.notification.sending.GivenEmails;
 import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.settings.GivenSettings;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class SendingStateTest {
 
@@ -84,6 +88,30 @@ class SendingStateTest {
 
     verify(table).releaseProbe();
     verify(table, never()).resume(anyBoolean());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OUTAGE, Sending suspended by the circuit breaker:", "THROTTLED, Sending suspended:"})
+  @ExtendWith(OutputCaptureExtension.class)
+  void warningNamesTheBreakerOnlyForAnOutage(
+      SuspensionReason reason, String warning, CapturedOutput output) {
+    suspended("60s", reason, false).refresh();
+
+    assertThat(output).containsOnlyOnce(warning);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void warningNamesTheBreakerOfTheFallbackProvider(CapturedOutput output) {
+    var breaker = CircuitBreakerRegistry.ofDefaults().circuitBreaker("fallback");
+    breaker.transitionToOpenState();
+
+    new FallbackState(breaker, Clock.systemUTC())
+        .onFailure(
+            Call.start(UUID.randomUUID(), "a@example.com", false, false),
+            FailureReport.http(503, null, ""));
+
+    assertThat(output).contains("suspended by its circuit breaker");
   }
 
   private SendingState suspended(String hold, SuspensionReason reason, boolean quota) {
