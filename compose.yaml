@@ -69,6 +69,7 @@ services:
     environment:
       SPRING_DATASOURCE_PASSWORD: *order-service-password
       OPERATOR_PASSWORD: &operator-password ${OPERATOR_PASSWORD:-operator}
+      LOGGING_LEVEL_KABAR_STORY: &story ${LOGGING_LEVEL_KABAR_STORY:-debug} # a line for each step of an email
       ORDERS_SHOP_OUTBOX_URL: ${ORDERS_SHOP_OUTBOX_URL:-jdbc:postgresql://shop-db:5432/shop}
       ORDERS_SHOP_OUTBOX_USERNAME: ${ORDERS_SHOP_OUTBOX_USERNAME:-kabar}
       ORDERS_SHOP_OUTBOX_PASSWORD: *shop-outbox-password
@@ -93,6 +94,7 @@ services:
     environment:
       SPRING_DATASOURCE_PASSWORD: *outbox-relay-password
       OPERATOR_PASSWORD: *operator-password
+      LOGGING_LEVEL_KABAR_STORY: *story
     depends_on:
       order-service: {condition: service_healthy} # creates the outbox tables
       kafka: {condition: service_healthy}
@@ -109,6 +111,7 @@ services:
       SPRING_DATASOURCE_PASSWORD: *notification-service-password
       EMAIL_URL: ${EMAIL_URL:-http://email-stub:8089}
       OPERATOR_PASSWORD: *operator-password
+      LOGGING_LEVEL_KABAR_STORY: *story
       # Passed through from .env or the shell if set. Put other settings into compose.override.yaml.
       NOTIFICATION_ALERTS_WEBHOOK_URL:
       NOTIFICATION_ALERTS_OPERATOR_URL:

@@ -55,6 +55,10 @@ secretGenerator: # for local use only
   - name: operator
     literals: [password=operator]
 patches:
+  - target: {kind: ConfigMap, name: order-service|outbox-relay|notification-service}
+    patch: |- # plain text instead of JSON, with a line for each step of an email
+      - {op: remove, path: /data/LOGGING_STRUCTURED_FORMAT_CONSOLE}
+      - {op: add, path: /data/LOGGING_LEVEL_KABAR_STORY, value: debug}
   - target: {kind: Deployment, name: order-service|outbox-relay|notification-service|email-stub}
     patch: |- # k8s/kind/up.sh loads the images; anyone could publish others of these names
       - {op: add, path: /spec/template/spec/containers/0/imagePullPolicy, value: Never}

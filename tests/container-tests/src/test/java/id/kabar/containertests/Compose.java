@@ -52,6 +52,7 @@ final class Compose implements AutoCloseable {
     settings.replaceAll(
         (name, value) -> name.endsWith("_PORT") ? "" + Ports.free() : name + PECULIAR);
     settings.put("EMAIL_TEMPLATES", "./examples/templates"); // never the developer's own
+    settings.put("LOGGING_LEVEL_KABAR_STORY", Boolean.getBoolean("kabar.prove") ? "info" : "debug");
     settings.put("QUICK_START", Java.QUICK_START_OPTIONS);
     settingsFile = written(settings);
     Runtime.getRuntime().addShutdownHook(cleanUp);

@@ -173,7 +173,6 @@ class ManifestWiringTest {
     Manifests kind = Manifests.rendered(Manifests.KIND);
     for (String service : ComposeFile.services()) {
       Map<String, String> environment = kind.workload(service).environment();
-      environment.remove("LOGGING_STRUCTURED_FORMAT_CONSOLE");
       Map<String, String> compose = ComposeFile.environment(service);
       compose.remove("EMAIL_TEMPLATES"); // the cluster mounts no template folder
       if (service.equals("kafka")) { // in compose it has a listener for this machine as well
@@ -196,6 +195,23 @@ class ManifestWiringTest {
         .isEqualTo(command);
     assertThat(Manifests.rendered(Manifests.PRODUCTION).workload(name).container().has("command"))
         .isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order-service", "outbox-relay", "notification-service"})
+  void demosLogEachStepAsTextAndProductionLogsJsonWithoutThem(String name) {
+    String story = "LOGGING_LEVEL_KABAR_STORY";
+    String format = "LOGGING_STRUCTURED_FORMAT_CONSOLE";
+
+    assertThat(Manifests.rendered(Manifests.KIND).workload(name).environment())
+        .containsEntry(story, "debug")
+        .doesNotContainKey(format);
+    assertThat(Manifests.withSecrets(Manifests.PRODUCTION).workload(name).environment())
+        .containsEntry(format, "ecs")
+        .doesNotContainKey(story);
+    assertThat(Checkout.read("compose.base.yaml"))
+        .as("shared with server folders")
+        .doesNotContain(story);
   }
 
   @Test

@@ -252,6 +252,10 @@ final class Blueprint {
     environment.put("SPRING_DATASOURCE_URL", stack.jdbcUrl(database));
     environment.put("SPRING_DATASOURCE_USERNAME", role);
     environment.put("SPRING_DATASOURCE_PASSWORD", role);
+    Map<String, String> user = userEnvironment; // null for tests, benchmarks and chaos runs
+    if (user != null && !UserSettings.maySetStoryLevel(user, Path.of(""))) {
+      environment.put("LOGGING_LEVEL_KABAR_STORY", "debug");
+    }
   }
 
   /** As a shop would set it, but for the certificate that nobody has signed. */

@@ -16,12 +16,21 @@ final class UserSettings {
   private static final Pattern SHOP_OUTBOX_URL =
       Pattern.compile("(?is)\\bshop-?outbox\\b.*\\burl\\b|\\bimport\\b");
 
+  private static final Pattern STORY_LEVEL = Pattern.compile("\\bkabar\\W+story\\b");
+
   private UserSettings() {}
 
   /** Whether the user may have set {@code orders.shop-outbox.url}. */
   static boolean maySetShopOutboxUrl(Map<String, String> environment, Path folder) {
     return first(environment, (name, _) -> name.equals("ORDERSSHOPOUTBOXURL"))
         .or(() -> inConfiguration(environment, folder, SHOP_OUTBOX_URL))
+        .isPresent();
+  }
+
+  /** Whether the user may have set {@code logging.level.kabar.story}. */
+  static boolean maySetStoryLevel(Map<String, String> environment, Path folder) {
+    return first(environment, (name, _) -> name.equals("LOGGINGLEVELKABARSTORY"))
+        .or(() -> inConfiguration(environment, folder, STORY_LEVEL))
         .isPresent();
   }
 
