@@ -3,7 +3,6 @@ package id.kabar.localstack.command;
 import id.kabar.localstack.Checkout;
 import id.kabar.localstack.ClassRecording;
 import id.kabar.localstack.ExternalProvider;
-import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.PortOffsets;
 import id.kabar.localstack.Service;
@@ -19,7 +18,6 @@ import id.kabar.operatorcli.deployment.NotRunning;
 import id.kabar.operatorcli.deployment.Platform;
 import id.kabar.operatorcli.deployment.TargetOptions;
 import id.kabar.operatorcli.output.Terminal;
-import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +40,15 @@ import picocli.CommandLine.Parameters;
 public final class LocalCli implements GlobalOptions {
 
   public static final List<Class<?>> COMMANDS =
-      List.of(Up.class, Status.class, Demo.class, Pay.class, Psql.class, Topic.class, Bench.class);
+      List.of(
+          Up.class,
+          Status.class,
+          Demo.class,
+          Pay.class,
+          Logs.class,
+          Psql.class,
+          Topic.class,
+          Bench.class);
 
   @Mixin(name = SharedOptions.NAME)
   private SharedOptions options;
@@ -274,37 +280,6 @@ public final class LocalCli implements GlobalOptions {
             Terminal.good("%s: %s ready", service, count);
           });
     }
-  }
-
-  @Command(description = "Print a service's log.")
-  int logs(
-      @Parameters(
-              paramLabel = "SERVICE[#N]",
-              description = "Service or instance, such as outbox-relay#2 (default: instance 1).")
-          String name,
-      @Option(
-              names = {"-f", "--follow"},
-              description = "Keep printing new lines until Ctrl-C.")
-          boolean follow,
-      @Option(
-              names = {"-n", "--lines"},
-              defaultValue = "50",
-              description = "Number of lines (default: ${DEFAULT-VALUE}).")
-          int lines)
-      throws IOException, InterruptedException {
-    Path log = stackFor(ProcessCommand.LOGS).folder().log(InstanceName.parse(name));
-    if (!Files.exists(log)) {
-      throw new ServerFailed("%s has no log yet: %s does not exist.".formatted(name, log));
-    }
-    String last = Integer.toString(lines);
-    if (follow) {
-      Process tail =
-          new ProcessBuilder("tail", "-n", last, "-F", log.toString()).inheritIO().start();
-      Runtime.getRuntime().addShutdownHook(new Thread(tail::destroy)); // it would go on for ever
-      return tail.waitFor();
-    }
-    Terminal.info(Programs.output("tail", "-n", last, log.toString()).stripTrailing());
-    return 0;
   }
 
   @Command(

@@ -41,6 +41,7 @@ public final class Up implements Callable<Integer> {
 
       Try next
         ./kabar demo                          pay test orders and time their emails
+        ./kabar logs -f                       follow each email through the services
         ./kabar kill outbox-relay#1           kill a relay; the other takes over
         ./kabar freeze notification-service   suspend the service; resume it with `thaw`
         ./kabar topic order.paid              show the records in Kafka
@@ -123,6 +124,8 @@ public final class Up implements Callable<Integer> {
     }
     Terminal.title("%nReady in %.1f s.", seconds(start));
     Status.printAddresses(stack);
+    Terminal.info(
+        "%nTry the orders API in Swagger UI: %s", stack.orders().resolve("/swagger-ui/index.html"));
     if (provider.isEmpty()) {
       Terminal.info(NEXT);
     }
