@@ -32,6 +32,8 @@ class ReadmeIT {
 
   private static final Path GUIDES = Script.CHECKOUT.resolve("docs/guides");
 
+  private static final Path TOUR = GUIDES.resolve("tour.md");
+
   /** Stands in for the checkout's folder, which may hold a developer's own templates. */
   private static final Path TEMPLATES = Path.of("target", "readme-templates").toAbsolutePath();
 
@@ -47,6 +49,7 @@ class ReadmeIT {
   private static final ServiceClient STUB = ServiceClient.of(URI.create("http://localhost:8089"));
 
   private static String receipt = "";
+  private static String firstOutput = "";
 
   /** Reads the receipt before the chaos scripts, because a killed stub loses the emails' text. */
   @BeforeAll
@@ -56,7 +59,7 @@ class ReadmeIT {
     Files.createDirectories(TEMPLATES);
     String commands = ShellBlocks.of(Script.CHECKOUT.resolve("README.md"));
     int chaos = commands.indexOf("chaos/");
-    assertSucceeds(commands.substring(0, chaos), first);
+    firstOutput = assertSucceeds(commands.substring(0, chaos), first);
     receipt =
         Kabar.patiently("the receipt")
             .until(
@@ -73,6 +76,31 @@ class ReadmeIT {
   @Test
   void firstRequestYieldsAnItemizedReceipt() {
     assertThat(receipt).contains("INV/2026/0042", "Gayo coffee", "Ceramic mug");
+  }
+
+  @Test
+  void upPrintsTheAddressOfSwaggerUi(@TempDir Path folder) throws Exception {
+    String address = "http://localhost:8080/swagger-ui/index.html";
+
+    assertThat(firstOutput).contains(address);
+    assertThat(assertSucceeds("curl " + address, folder)).contains("Swagger UI");
+  }
+
+  @Test
+  void logsHaveTheLinesThatTheReadmeShows(@TempDir Path folder) throws Exception {
+    String shown = Files.readString(Script.CHECKOUT.resolve("README.md")).split("```text\n", -1)[1];
+
+    Transcript.assertShows(
+        assertSucceeds("./kabar logs -n 100000", folder), shown.substring(0, shown.indexOf("```")));
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE - 1) // it leaves a third relay, and after a failure also its faults
+  void tourPrintsWhatItsPageShows(@TempDir Path folder) throws Exception {
+    new Transcript(TOUR, ENVIRONMENT, folder).follow();
+
+    assertThat(STUB.get("/__admin/inbox?address=tour@example.com").required("accepted").asInt())
+        .isEqualTo(3);
   }
 
   @ParameterizedTest
@@ -125,7 +153,7 @@ class ReadmeIT {
     List<Path> guides = new ArrayList<>();
     try (var pages = Files.list(GUIDES)) {
       for (Path page : pages.sorted().toList()) {
-        if (!ShellBlocks.of(page).isEmpty()) {
+        if (!page.equals(TOUR) && !ShellBlocks.of(page).isEmpty()) {
           guides.add(page.getFileName());
         }
       }
@@ -134,7 +162,7 @@ class ReadmeIT {
   }
 
   /** In a temporary folder, because some pages create files. */
-  private static void assertSucceeds(String commands, Path folder) throws Exception {
+  private static String assertSucceeds(String commands, Path folder) throws Exception {
     for (String name : List.of("kabar", "chaos", "docs", "examples", "k8s")) {
       Files.createSymbolicLink(folder.resolve(name), Script.CHECKOUT.resolve(name));
     }
@@ -143,5 +171,6 @@ class ReadmeIT {
         "set -eu; cd \"$1\"; curl() { command curl --fail-with-body \"$@\"; }\n" + commands;
     Run run = Script.run(ENVIRONMENT, List.of("sh", "-c", script, "sh", folder.toString()));
     assertThat(run.code()).as(run.output()).isZero();
+    return run.output();
   }
 }
