@@ -190,8 +190,12 @@ class DeadLetterCopies {
       Story.log(
           deadLetter.orderId(),
           deadLetter.eventId(),
-          "Published dead letter %s (%s) to %s"
-              .formatted(deadLetter.id(), deadLetter.cause(), position));
+          "Published dead letter "
+              + deadLetter.id()
+              + " ("
+              + deadLetter.cause()
+              + ") to "
+              + position);
     }
   }
 
