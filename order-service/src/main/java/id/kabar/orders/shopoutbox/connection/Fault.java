@@ -121,7 +121,7 @@ public record Fault(Kind kind, String detail, String fix) {
       "For Supabase's pooler, set orders.shop-outbox.username to kabar.PROJECT, with the project's reference, and copy the pooler's host from the dashboard into orders.shop-outbox.url.";
 
   private static final String LISTEN =
-      " It must listen on the URL's address: see listen_addresses (PostgreSQL) or the last bind-address (MySQL, MariaDB). For host.docker.internal, that is Docker's address, usually 172.17.0.1.";
+      " It must listen on the URL's address: see listen_addresses (PostgreSQL) or the last bind-address (MySQL, MariaDB). For host.docker.internal, that is Docker's address, usually 172.17.0.1. Before you change bind-address, read the warning in step 3 of docs/guides/go-live.md.";
 
   /** The drivers have no code for a TLS failure, and often no cause either. */
   static Fault ofConnecting(SQLException failure) {

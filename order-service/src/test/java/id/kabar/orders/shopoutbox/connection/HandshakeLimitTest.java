@@ -96,7 +96,8 @@ class HandshakeLimitTest {
     driver = name;
     server.close();
 
-    assertThat(attempt().fix()).contains("bind-address", "listen_addresses", "Docker's address");
+    assertThat(attempt().fix())
+        .contains("bind-address", "listen_addresses", "Docker's address", "read the warning");
   }
 
   @ParameterizedTest
