@@ -75,7 +75,6 @@ final class Logs implements Callable<Integer> {
       throws IOException, InterruptedException {
     Path log = stack.folder().log(instance);
     if (!Files.exists(log)) {
-      kabar.runningStackFor(ProcessCommand.LOGS); // throws if the cause is that no stack is running
       throw new ServerFailed("%s has no log yet: %s does not exist.".formatted(instance, log));
     }
     String last = Integer.toString(lines);
