@@ -165,7 +165,7 @@ class ReleasedServerIT {
   private void givenReleasedServer() {
     // The restore of the same release runs meanwhile, with the fixture's ports and subnet.
     int port = Ports.free();
-    String subnet = "10.%d.%d.0/24".formatted(port / 256, port % 256);
+    String subnet = "10.%s.%s.0/24".formatted(port / 256, port % 256);
     sh(
         """
         cp -Rp '%1$s/server/.' .
