@@ -60,7 +60,7 @@ class FlowIT {
         new Outage(
             "order-service",
             () -> kabar.kill(Kabar.ORDER_SERVICE),
-            kabar::heal,
+            () -> kabar.start(Kabar.ORDER_SERVICE),
             "Requests to order-service fail",
             true),
         new Outage(
