@@ -53,12 +53,8 @@ public class FailedCalls {
     this.statements = statements;
   }
 
-  /**
-   * Stores a call. It never fails, because the result of the call must be recorded regardless.
-   *
-   * @return for a shared refusal, how long the email has been marked; zero if this call marked it
-   */
-  public Optional<Duration> record(FailedCall call) {
+  /** Stores a call. It never fails, because the result of the call must be recorded regardless. */
+  public RefusalMark record(FailedCall call) {
     Map<String, @Nullable Object> parameters = new HashMap<>();
     parameters.put("event", call.eventId());
     parameters.put("recipient", call.recipient());
@@ -71,18 +67,24 @@ public class FailedCalls {
     try {
       if (call.sharing() == Sharing.NEVER) {
         statements.update(RECORD, parameters);
-        return Optional.empty();
+        return RefusalMark.NONE;
       }
       List<String> sql = List.of(LOCK, RECORD, MARK_SHARED, SHARED_FOR);
-      return statements
-          .query(sql, parameters, (row, _) -> Duration.ofMillis(row.getLong(1)))
-          .stream()
-          .findFirst();
+      return statements.query(sql, parameters, (row, _) -> markOfAge(row.getLong(1))).stream()
+          .findFirst()
+          .orElse(RefusalMark.NONE);
     } catch (DataAccessException e) {
       log.warn("Failed to compare a failed call with others: {}", DatabaseErrors.describe(e));
       // In doubt, the email is retried.
-      return call.sharing() == Sharing.NEVER ? Optional.empty() : Optional.of(Duration.ZERO);
+      return call.sharing() == Sharing.NEVER ? RefusalMark.NONE : new RefusalMark.First();
     }
+  }
+
+  /** The statements share a transaction and its time, so a mark that they set has no age. */
+  private static RefusalMark markOfAge(long millis) {
+    return millis == 0
+        ? new RefusalMark.First()
+        : new RefusalMark.Repeated(Duration.ofMillis(millis));
   }
 
   /**

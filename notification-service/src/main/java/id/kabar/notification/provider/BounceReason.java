@@ -37,7 +37,10 @@ public enum BounceReason {
    * @return empty if the text states no reason
    */
   public static Optional<BounceReason> of(String failure) {
-    var reply = new Reply(failure);
+    return of(new Reply(failure));
+  }
+
+  private static Optional<BounceReason> of(Reply reply) {
     boolean sawRecipient = !reply.failedAt(Stage.CONNECT, Stage.TLS, Stage.LOGIN, Stage.SENDER);
     return Optional.ofNullable(sawRecipient ? statedBy(reply) : null);
   }
@@ -71,13 +74,18 @@ public enum BounceReason {
    * the receiving server's reply adds. The reply is not stored, because it may quote the address.
    */
   public static String detail(String category, String reply) {
+    return detail(category, new Reply(reply));
+  }
+
+  /** The same for a reply that has already been read. */
+  public static String detail(String category, Reply reply) {
     String detail =
         of(reply)
             .filter(reason -> reason != of(category).orElse(null))
             .map(reason -> with(category, reason.words))
             .orElse(category);
     // The server's reply overrules the provider's category.
-    return new Reply(reply).blames(Blame.SENDER) && new Reply(detail).blames(Blame.RECIPIENT)
+    return reply.blames(Blame.SENDER) && new Reply(detail).blames(Blame.RECIPIENT)
         ? with(detail, "sender rejected")
         : detail;
   }

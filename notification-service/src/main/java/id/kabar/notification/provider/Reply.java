@@ -1,6 +1,8 @@
 package id.kabar.notification.provider;
 
 import id.kabar.operators.Reasons;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,26 +20,27 @@ public final class Reply {
   private static final Pattern TEMPORARY = Pattern.compile("(?i:smtp;? ?)?4(\\d\\d\\b|\\.)");
 
   private final String text;
-  private final Meaning meaning;
+  private final Set<Meaning> matches = EnumSet.allOf(Meaning.class);
 
   /** Masks addresses, so that a customer named quota@example.com matches no row. */
   public Reply(String reply) {
     String start = reply.substring(0, Math.min(reply.length(), MAX_LENGTH));
     this.text = Reasons.masked(start).replaceAll("[_\\s]+", " ").strip();
-    this.meaning = Stream.of(Meaning.values()).filter(this::names).findFirst().orElseThrow();
+    matches.removeIf(row -> !row.isIn(text));
   }
 
+  /** The first matching row. The last row matches every reply. */
   public Meaning meaning() {
-    return meaning;
+    return matches.iterator().next();
   }
 
   public boolean blames(Meaning.Blame blame) {
-    return meaning.blame() == blame;
+    return meaning().blame() == blame;
   }
 
   /** Whether any of these rows matches, even if an earlier one does. */
   public boolean names(Meaning... rows) {
-    return Stream.of(rows).anyMatch(row -> row.isIn(text));
+    return Stream.of(rows).anyMatch(matches::contains);
   }
 
   boolean isHttp() {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
@@ -12,8 +13,8 @@ import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.sending.Preparation.Ready;
 import id.kabar.notification.sending.failure.Call;
+import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.Failure;
-import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.sending.state.RateLimit;
 import id.kabar.notification.sending.state.Route;
@@ -165,21 +166,27 @@ class ProviderCalls {
         route.state().onSuccess(call);
         return messageId;
       } catch (EmailNotSent e) {
-        FailureReport report =
-            email.confidential() ? SecretFailures.withoutContent(e.report(), email) : e.report();
-        if (ready.nextSender() != null && FailureClassifier.rejectsSenderHeaders(e.report())) {
-          throw new SenderRejected(Failure.ofOwnSender(report));
-        }
-        boolean brandRejected = ready.brandSender() && FailureClassifier.rejectsSender(e.report());
-        Duration sharedFor =
-            call.evidenceOf(e.report(), brandRejected).flatMap(failedCalls::record).orElse(null);
-        Call failed = call.failedWith(e.report(), brandRejected, sharedFor);
-        Failure failure = route.state().onFailure(failed, report);
-        lastFailure = failure;
-        throw new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
+        throw failed(call, diagnose(e.report()));
       } finally {
         route.onCallEnded(Duration.ofNanos(System.nanoTime() - call.startedAt()));
       }
+    }
+
+    private Diagnosis diagnose(FailureReport report) {
+      Diagnosis diagnosis = Diagnosis.of(report, ready.brandSender());
+      Outgoing email = ready.content();
+      return email.confidential() ? SecretFailures.withoutContent(diagnosis, email) : diagnosis;
+    }
+
+    private CallFailed failed(Call call, Diagnosis diagnosis) {
+      if (ready.nextSender() != null && diagnosis.rejectsSenderHeaders()) {
+        return new SenderRejected(Failure.ofOwnSender(diagnosis));
+      }
+      RefusalMark mark =
+          call.evidenceOf(diagnosis).map(failedCalls::record).orElse(RefusalMark.NONE);
+      Failure failure = route.state().onFailure(call, diagnosis, mark);
+      lastFailure = failure;
+      return new CallFailed(failure, RetryPolicy.isRetriedAtOnce(failure));
     }
 
     private void prepareRetry(Failure previous) {

@@ -8,7 +8,7 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.RenderWarnings;
-import id.kabar.notification.sending.failure.FailureClassifier;
+import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.operators.Reasons;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -21,14 +21,13 @@ final class SecretFailures {
 
   private SecretFailures() {}
 
-  /** A spam filter may quote a link or the subject. What the reply means is decided first. */
-  static FailureReport withoutContent(FailureReport report, Outgoing email) {
+  /** A spam filter may quote a link or the subject. */
+  static Diagnosis withoutContent(Diagnosis diagnosis, Outgoing email) {
+    FailureReport report = diagnosis.report();
     return switch (report.stage()) {
-      case CONNECT, TLS, LOGIN, SENDER, RECIPIENT -> report;
+      case CONNECT, TLS, LOGIN, SENDER, RECIPIENT -> diagnosis;
       case PREPARE, DATA, END_OF_DATA, HTTP_REQUEST ->
-          report
-              .withHint(FailureClassifier.classify(report))
-              .withText(BounceReason.detail(masked(report.text(), email), report.masked()));
+          diagnosis.storedAs(BounceReason.detail(masked(report.text(), email), diagnosis.reply()));
     };
   }
 

@@ -1,5 +1,6 @@
 package id.kabar.notification.inbox;
 
+import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.event.NewEmail;
@@ -11,7 +12,6 @@ import id.kabar.notification.store.GivenStore;
 import id.kabar.notification.store.Overdue;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,12 +96,12 @@ class FailedCallsIT {
   void markOutlastsAnOutageButNotAWrongOrNewAddress() {
     List<ClaimedEmail> emails = threeRefused();
 
-    assertThat(refuse(emails.get(0), "0@x", "421 Closing")).isEmpty();
+    assertThat(refuse(emails.get(0), "0@x", "421 Closing")).isEqualTo(RefusalMark.NONE);
     refuse(emails.get(1), "1@x", "550 5.1.1 User unknown");
 
-    assertThat(refuse(emails.get(2), "new@x", LIMIT)).isEmpty();
-    assertThat(refuse(emails.get(1), "1@x", "550 Other words")).isEmpty();
-    assertThat(refuse(emails.get(0), "0@x", LIMIT).orElseThrow()).isPositive();
+    assertThat(refuse(emails.get(2), "new@x", LIMIT)).isEqualTo(RefusalMark.NONE);
+    assertThat(refuse(emails.get(1), "1@x", "550 Other words")).isEqualTo(RefusalMark.NONE);
+    assertThat(refuse(emails.get(0), "0@x", LIMIT)).isInstanceOf(RefusalMark.Repeated.class);
   }
 
   @Test
@@ -110,8 +110,9 @@ class FailedCallsIT {
     store.run(
         "update failed_call set at = at - interval '26 h', shared_at = shared_at - interval '26 h'");
 
-    assertThat(refuse(email, "0@x", LIMIT).orElseThrow()).isGreaterThan(Duration.ofHours(26));
-    assertThat(refuse(email, "0@x", LIMIT)).isEmpty();
+    assertThat(((RefusalMark.Repeated) refuse(email, "0@x", LIMIT)).age())
+        .isGreaterThan(Duration.ofHours(26));
+    assertThat(refuse(email, "0@x", LIMIT)).isEqualTo(RefusalMark.NONE);
   }
 
   @Test
@@ -163,15 +164,16 @@ class FailedCallsIT {
     return store.claims.claim(GivenStore.upTo(1)).getFirst();
   }
 
-  private Optional<Duration> refuse(ClaimedEmail email, String to, String reply) {
+  private RefusalMark refuse(ClaimedEmail email, String to, String reply) {
     var report =
         FailureReport.smtp(Stage.RECIPIENT, Integer.parseInt(reply.substring(0, 3)), reply);
-    Optional<Duration> sharedFor =
+    RefusalMark mark =
         Call.start(email.eventId(), to, false, email.shopCopy())
-            .evidenceOf(report, false)
-            .flatMap(calls::record);
+            .evidenceOf(diagnosis(report))
+            .map(calls::record)
+            .orElseThrow();
     store.results.retryLater(
         List.of(new Retry(email, GivenStore.failure(Cause.REJECTED), 0, FailedCalls.MAX_PAUSE)));
-    return sharedFor;
+    return mark;
   }
 }

@@ -1,5 +1,6 @@
 package id.kabar.notification.sending;
 
+import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.provider.BounceReason;
@@ -7,6 +8,7 @@ import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,12 +35,13 @@ class SecretFailuresTest {
   void replyLosesWhatItQuotesAndKeepsItsMeaning(String reply) {
     FailureReport report = FailureReport.smtp(Stage.END_OF_DATA, 554, reply);
 
-    FailureReport stored = SecretFailures.withoutContent(report, EMAIL);
+    Diagnosis masked = SecretFailures.withoutContent(diagnosis(report), EMAIL);
+    FailureReport stored = masked.report();
 
     assertThat(stored.describe())
         .startsWith("SMTP 554")
         .doesNotContainIgnoringCase("qwerty", "482", "913", "ani@");
-    assertThat(FailureClassifier.classify(stored)).isEqualTo(FailureClassifier.classify(report));
+    assertThat(masked.kind()).isEqualTo(FailureClassifier.classify(report));
     assertThat(BounceReason.of(stored.masked())).isEqualTo(BounceReason.of(report.masked()));
   }
 
@@ -47,7 +50,9 @@ class SecretFailuresTest {
     var email = GivenMime.email("Content-Transfer-Encoding: base64\n\nc2VzYW1l", true, false);
 
     assertThat(
-            SecretFailures.withoutContent(FailureReport.http(422, null, "listed: sesame"), email)
+            SecretFailures.withoutContent(
+                    diagnosis(FailureReport.http(422, null, "listed: sesame")), email)
+                .report()
                 .text())
         .endsWith("listed: ***");
   }

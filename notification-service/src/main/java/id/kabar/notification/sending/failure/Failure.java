@@ -1,41 +1,58 @@
 package id.kabar.notification.sending.failure;
 
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.store.Cause;
 import java.time.Duration;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A failure, judged together with the provider's other recent calls.
+ * The verdict on a failed call, which takes the provider's other recent calls into account.
  *
- * @param affectsAll whether other emails would fail too, so that sending should be suspended
- * @param alone whether a quota or rate limit has turned out to apply to this email only
- * @param sharedFor how long the email has been marked; null unless this is a shared refusal
+ * @param kind that of the diagnosis, unless a rejection has turned out to concern the account or
+ *     the sender
  */
-public record Failure(
-    FailureReport report,
-    FailureKind kind,
-    boolean affectsAll,
-    boolean alone,
-    @Nullable Duration sharedFor) {
+public record Failure(Diagnosis diagnosis, FailureKind kind, Scope scope, RefusalMark mark) {
 
   static final String SETTINGS_PREFIX = "; check ";
 
-  Failure(FailureReport report, FailureKind kind, boolean affectsAll) {
-    this(report, kind, affectsAll, false);
-  }
-
-  public Failure(FailureReport report, FailureKind kind, boolean affectsAll, boolean alone) {
-    this(report, kind, affectsAll, alone, null);
-  }
-
   /** The rejection of a sender or reply address that only this message has. */
-  public static Failure ofOwnSender(FailureReport report) {
+  public static Failure ofOwnSender(Diagnosis diagnosis) {
+    return ofSender(diagnosis, "the From and Reply-To of this message");
+  }
+
+  static Failure ofBrandSender(Diagnosis diagnosis) {
+    return ofSender(
+        diagnosis,
+        "that the provider accepts from and reply-to in the brand.properties of this email's brand");
+  }
+
+  private static Failure ofSender(Diagnosis diagnosis, String settings) {
     return new Failure(
-        report.withSettings("the From and Reply-To of this message"), FailureKind.ACCOUNT, false);
+        diagnosis.withSettings(settings), FailureKind.ACCOUNT, Scope.THIS_CALL, RefusalMark.NONE);
+  }
+
+  /** An unexplained rejection that several recipients in a row have got. */
+  static Failure ofCommonRejection(Diagnosis diagnosis, RefusalMark mark) {
+    String settings = diagnosis.report().settings();
+    String causes =
+        "the server's sending limit and the waiting emails' addresses"
+            + (settings == null ? "" : ", then " + settings);
+    return new Failure(
+        mark instanceof RefusalMark.Shared ? diagnosis.withSettings(causes) : diagnosis,
+        diagnosis.kindIfCommon(),
+        Scope.ALL_EMAILS,
+        mark);
+  }
+
+  public FailureReport report() {
+    return diagnosis.report();
+  }
+
+  public boolean affectsAll() {
+    return scope == Scope.ALL_EMAILS;
   }
 
   /**
@@ -43,24 +60,24 @@ public record Failure(
    * risk: the provider has seen the recipient, has not accepted the email, and requests no pause.
    */
   public boolean isInDoubt() {
-    if (FailureClassifier.concernsConnection(report) || retryAfter().isPositive()) {
+    if (diagnosis.concernsConnection() || retryAfter().isPositive()) {
       return false;
     }
+    Integer status = report().status();
     return switch (kind) {
       case ACCOUNT, QUOTA -> true;
       // 421 ends the session, for any recipient.
-      case UNAVAILABLE ->
-          report.stage() == Stage.RECIPIENT && report.status() != null && report.status() != 421;
+      case UNAVAILABLE -> report().stage() == Stage.RECIPIENT && status != null && status != 421;
       default -> false;
     };
   }
 
   /** Whether a mail server has rejected one brand's sender or one recipient with a 4xx reply. */
   boolean isTemporaryAccountFailure() {
-    Integer status = report.status();
+    Integer status = report().status();
     return kind == FailureKind.ACCOUNT
-        && !affectsAll
-        && report.stage() != Stage.HTTP_REQUEST
+        && !affectsAll()
+        && report().stage() != Stage.HTTP_REQUEST
         && status != null
         && status / 100 == 4;
   }
@@ -74,14 +91,14 @@ public record Failure(
 
   /** For history, status and logs. */
   public String detail() {
-    return kind == FailureKind.ACCOUNT && report.settings() != null
-        ? report.masked() + SETTINGS_PREFIX + report.settings()
-        : report.masked();
+    return kind == FailureKind.ACCOUNT && report().settings() != null
+        ? report().masked() + SETTINGS_PREFIX + report().settings()
+        : report().masked();
   }
 
   /** The pause that the provider requested; zero if none. */
   public Duration retryAfter() {
-    return Objects.requireNonNullElse(report.retryAfter(), Duration.ZERO);
+    return Objects.requireNonNullElse(report().retryAfter(), Duration.ZERO);
   }
 
   /** The released values of the tag {@code outcome} of the metric {@code notification.email}. */
@@ -112,7 +129,7 @@ public record Failure(
   }
 
   private boolean isWrongEndpoint() {
-    Integer status = report.status();
+    Integer status = report().status();
     return status != null && (status == 404 || status == 405 || status / 100 == 3);
   }
 }

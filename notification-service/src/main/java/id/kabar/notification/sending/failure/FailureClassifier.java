@@ -11,7 +11,6 @@ import static id.kabar.notification.provider.FailureKind.REJECTED;
 import static id.kabar.notification.provider.FailureKind.UNAVAILABLE;
 import static id.kabar.notification.provider.FailureKind.UNKNOWN;
 
-import id.kabar.notification.inbox.FailedCall.Sharing;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Meaning;
@@ -28,11 +27,15 @@ import java.util.Set;
 public final class FailureClassifier {
 
   private static final Set<Integer> INVALID_CONTENT = Set.of(400, 415, 422);
-  private static final Set<Integer> LOGIN_REPLIES = Set.of(530, 534, 535, 538);
+  static final Set<Integer> LOGIN_REPLIES = Set.of(530, 534, 535, 538);
 
   private FailureClassifier() {}
 
   public static FailureKind classify(FailureReport report) {
+    return classify(report, new Reply(report.describe()));
+  }
+
+  static FailureKind classify(FailureReport report, Reply reply) {
     if (report.hint() != null) {
       return report.hint();
     }
@@ -40,70 +43,9 @@ public final class FailureClassifier {
     if (status == null) {
       return withoutResponse(report.stage());
     }
-    Reply reply = read(report);
     return report.stage() == Stage.HTTP_REQUEST
         ? http(status, reply, report.retryAfter() != null)
         : smtp(report, status, reply);
-  }
-
-  /** Whether the provider rejects the sender or the reply address, so that another may work. */
-  public static boolean rejectsSender(FailureReport report) {
-    Integer status = report.status();
-    Reply reply = read(report);
-    return status != null
-        && Set.of(ACCOUNT, REJECTED).contains(classify(report))
-        && !LOGIN_REPLIES.contains(status)
-        && !reply.names(Meaning.SESSION, Meaning.SUSPENDED_ACCOUNT)
-        && (report.stage() == Stage.SENDER
-            || (!concernsConnection(report) && reply.names(Meaning.NAMES_SENDER)));
-  }
-
-  /** Whether the provider has certainly rejected the email for the sender in its headers. */
-  public static boolean rejectsSenderHeaders(FailureReport report) {
-    boolean sawHeaders =
-        report.stage() == Stage.END_OF_DATA || report.stage() == Stage.HTTP_REQUEST;
-    return sawHeaders
-        && (rejectsSender(report)
-            || (Set.of(ACCOUNT, REJECTED).contains(classify(report))
-                && read(report).names(Meaning.ADDRESS_HEADER)));
-  }
-
-  /** Whether a rejection or deferral names no cause, so that it may concern every email. */
-  static boolean isUnexplained(FailureReport report) {
-    Reply reply = read(report);
-    return switch (classify(report)) {
-      case REJECTED -> true;
-      case DEFERRED -> !concernsOneEmail(reply) && !reply.names(Meaning.GREYLISTING);
-      default -> false;
-    };
-  }
-
-  /** When the same reply to several recipients is a shared refusal. Only a mail server's can be. */
-  static Sharing sharingOf(FailureReport report) {
-    Reply reply = read(report);
-    Meaning meaning = reply.meaning();
-    boolean mayBeLimit =
-        switch (classify(report)) {
-          case REJECTED -> meaning != Meaning.DOMAIN_AUTHENTICATION;
-          case DEFERRED ->
-              !concernsOneEmail(reply)
-                  || meaning == Meaning.MAILBOX_STATUS
-                  || reply.names(Meaning.DOMAIN_UNKNOWN);
-          case ACCOUNT -> meaning == Meaning.SENDER_REJECTED;
-          default -> false;
-        };
-    if (!mayBeLimit || report.stage() == Stage.HTTP_REQUEST || concernsConnection(report)) {
-      return Sharing.NEVER;
-    }
-    return switch (meaning.blame()) {
-      case RECIPIENT, MESSAGE -> Sharing.IN_A_ROW;
-      case SENDER, NOBODY -> Sharing.ALWAYS;
-    };
-  }
-
-  /** What an unexplained failure means once several recipients have got it. */
-  static FailureKind classifyCommon(FailureReport report) {
-    return namesQuota(read(report)) ? QUOTA : ACCOUNT;
   }
 
   /** Whether the call failed before the provider saw the recipient, so no email can be at fault. */
@@ -214,16 +156,12 @@ public final class FailureClassifier {
         : reply.names(Meaning.SENDING_LIMIT, Meaning.SENDERS_QUOTA) && !concernsOneEmail(reply);
   }
 
-  private static boolean namesQuota(Reply reply) {
+  static boolean namesQuota(Reply reply) {
     return reply.names(Meaning.SENDING_LIMIT, Meaning.QUOTA);
   }
 
   private static boolean namesAccount(Reply reply) {
     return reply.names(Meaning.ACCOUNT, Meaning.SENDER_REJECTED);
-  }
-
-  static Reply read(FailureReport report) {
-    return new Reply(report.describe());
   }
 
   /** The enhanced status without its class. */
@@ -232,7 +170,7 @@ public final class FailureClassifier {
   }
 
   /** Whether the reply leaves no doubt that other emails would be accepted. */
-  private static boolean concernsOneEmail(Reply reply) {
+  static boolean concernsOneEmail(Reply reply) {
     return reply.meaning() == Meaning.SIZE_OR_FILE
         || (reply.blames(Meaning.Blame.RECIPIENT) && !reply.meaning().isGuess());
   }

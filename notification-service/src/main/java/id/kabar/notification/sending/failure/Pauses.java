@@ -49,8 +49,7 @@ public final class Pauses {
           : MAX;
     }
     // A first failure may still be this email's alone: let another email find out soon.
-    boolean doubtful =
-        failingFor == null && !FailureClassifier.concernsConnection(failure.report());
+    boolean doubtful = failingFor == null && !failure.diagnosis().concernsConnection();
     return switch (failure.kind()) {
       case ACCOUNT -> doubtful ? SHORT : probeInterval;
       case QUOTA -> jittered(doubtful ? SHORT : probeInterval.multipliedBy(3));

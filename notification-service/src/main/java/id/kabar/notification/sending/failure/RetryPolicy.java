@@ -5,6 +5,7 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.provider.FailureKind;
@@ -60,8 +61,8 @@ public class RetryPolicy {
       Failure failure,
       boolean active,
       boolean forced) {
-    if (failure.sharedFor() != null && !failure.affectsAll()) {
-      return afterSharedRefusal(email, provider, failure, failure.sharedFor());
+    if (failure.mark() instanceof RefusalMark.Shared shared && !failure.affectsAll()) {
+      return afterSharedRefusal(email, provider, failure, shared.age());
     }
     var attempt =
         new FailedAttempt(
@@ -83,11 +84,13 @@ public class RetryPolicy {
                   !failure.affectsAll(),
                   failure.isTemporaryAccountFailure() ? deferral : backoff);
           case QUOTA ->
-              failure.affectsAll()
-                  ? retry(email, attempt, false, Duration.ZERO)
-                  : retry(email, attempt, failure.alone(), deferral);
+              switch (failure.scope()) {
+                case ALL_EMAILS -> retry(email, attempt, false, Duration.ZERO);
+                case THIS_EMAIL -> retry(email, attempt, true, deferral);
+                case THIS_CALL -> retry(email, attempt, false, deferral);
+              };
           case RATE_LIMIT ->
-              failure.alone()
+              failure.scope() == Scope.THIS_EMAIL
                   ? retry(email, attempt, true, growingBackoff(email.failures() + 1))
                   : retry(email, attempt, forced, active ? backoff : Duration.ZERO);
           case UNAVAILABLE -> retry(email, attempt, active, active ? backoff : Duration.ZERO);
@@ -96,11 +99,14 @@ public class RetryPolicy {
     return failure.affectsAll() ? result : notBefore(failure.retryAfter(), result);
   }
 
-  /** The pauses differ between emails, because a burst would hit a rolling limit again. */
+  /**
+   * Retries for 26 hours, and spends no attempt. The pauses differ between emails, because a burst
+   * would hit a rolling limit again.
+   */
   private static Result afterSharedRefusal(
       ClaimedEmail email, SelectedProvider provider, Failure failure, Duration sharedFor) {
     String detail = failure.report().masked();
-    if (new Reply(detail).blames(Meaning.Blame.RECIPIENT)) {
+    if (failure.diagnosis().storedReply().blames(Meaning.Blame.RECIPIENT)) {
       detail += "; " + Reply.COMMON;
     }
     var attempt =

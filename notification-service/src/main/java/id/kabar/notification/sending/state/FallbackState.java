@@ -1,7 +1,8 @@
 package id.kabar.notification.sending.state;
 
-import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.sending.failure.Call;
+import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.FailureDetector;
 import id.kabar.notification.sending.failure.Pauses;
@@ -60,8 +61,8 @@ final class FallbackState extends ProviderState {
   }
 
   @Override
-  public synchronized Failure onFailure(Call call, FailureReport report) {
-    Failure failure = detector.onFailure(call, report, null);
+  public synchronized Failure onFailure(Call call, Diagnosis diagnosis, RefusalMark mark) {
+    Failure failure = detector.onFailure(call, diagnosis, mark, /* suspendedForIt= */ false);
     if (failure.affectsAll()) {
       Suspension before = suspension;
       Instant now = clock.instant();

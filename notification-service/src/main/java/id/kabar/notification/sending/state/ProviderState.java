@@ -1,7 +1,8 @@
 package id.kabar.notification.sending.state;
 
-import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.sending.failure.Call;
+import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.Failure;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -16,7 +17,7 @@ public abstract class ProviderState {
 
   public abstract void onSuccess(Call call);
 
-  public abstract Failure onFailure(Call call, FailureReport report);
+  public abstract Failure onFailure(Call call, Diagnosis diagnosis, RefusalMark mark);
 
   /** Concurrent calls allowed: one after a suspension, and one more for each accepted email. */
   final int rampLimit() {

@@ -1,8 +1,9 @@
 package id.kabar.notification.sending.state;
 
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.FailureKind;
-import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.sending.failure.Call;
+import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.FailureDetector;
 import id.kabar.notification.sending.failure.Pauses;
@@ -116,9 +117,11 @@ public class SendingState extends ProviderState {
   }
 
   @Override
-  public Failure onFailure(Call call, FailureReport report) {
+  public Failure onFailure(Call call, Diagnosis diagnosis, RefusalMark mark) {
     SendingStatus before = status;
-    Failure failure = detector.onFailure(call, report, before.rejection());
+    Failure failure =
+        detector.onFailure(
+            call, diagnosis, mark, before.isRefusedWith(diagnosis.report().masked()));
     Duration pause = pauses.after(failure, before.outage());
     if (suspends(failure, call, before)) {
       share(() -> table.suspend(pause, failure));

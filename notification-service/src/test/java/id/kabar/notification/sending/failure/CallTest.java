@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.failure;
 
+import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.inbox.FailedCall;
@@ -82,9 +83,7 @@ class CallTest {
     Call call = Call.start(UUID.randomUUID(), "a@b", false, false);
     var report = FailureReport.smtp(Stage.RECIPIENT, 550, text);
 
-    assertThat(
-            call.evidenceOf(report, FailureClassifier.rejectsSender(report))
-                .map(FailedCall::sharing))
+    assertThat(call.evidenceOf(Diagnosis.of(report, true)).map(FailedCall::sharing))
         .hasValue(sharing);
   }
 
@@ -100,6 +99,6 @@ class CallTest {
   }
 
   private static Optional<FailedCall> evidence(String to, boolean copy, FailureReport report) {
-    return Call.start(UUID.randomUUID(), to, false, copy).evidenceOf(report, false);
+    return Call.start(UUID.randomUUID(), to, false, copy).evidenceOf(diagnosis(report));
   }
 }

@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.failure;
 
+import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.provider.FailureKind;
@@ -55,6 +56,6 @@ class FailureClassifierTest {
       Stage stage, int status, String text, boolean rejects) {
     var report = new FailureReport(stage, status, null, text, null, null, null);
 
-    assertThat(FailureClassifier.rejectsSenderHeaders(report)).isEqualTo(rejects);
+    assertThat(diagnosis(report).rejectsSenderHeaders()).isEqualTo(rejects);
   }
 }

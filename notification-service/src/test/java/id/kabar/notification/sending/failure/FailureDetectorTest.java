@@ -1,7 +1,9 @@
 package id.kabar.notification.sending.failure;
 
+import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailureDetectorTest {
 
   private static final FailureReport ERROR = FailureReport.http(500, null, "");
+  private static final RefusalMark RETRY = new RefusalMark.Repeated(Duration.ofMinutes(1));
 
   private final CircuitBreaker breaker =
       CircuitBreaker.of(
@@ -29,7 +32,7 @@ class FailureDetectorTest {
   @Test
   void emailsToOneFailingAddressDoNotOpenTheBreaker() {
     for (int call = 0; call < 100; call++) {
-      assertThat(detector.onFailure(call(call % 4, "kovač"), ERROR, null).affectsAll()).isFalse();
+      assertThat(fail(call(call % 4, "kovač"), ERROR).affectsAll()).isFalse();
     }
     assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.CLOSED);
   }
@@ -37,7 +40,7 @@ class FailureDetectorTest {
   @Test
   void newEmailsToAnAddressThatFailsWhileOthersSucceedDoNotOpenTheBreaker() {
     for (int email = 0; email < 100; email++) {
-      assertThat(detector.onFailure(call(email, "kovač"), ERROR, null).affectsAll()).isFalse();
+      assertThat(fail(call(email, "kovač"), ERROR).affectsAll()).isFalse();
       if (email % 3 == 0) {
         succeed();
       }
@@ -46,11 +49,11 @@ class FailureDetectorTest {
 
   @Test
   void addressCountsAgainOnceItHasReceivedAnEmail() {
-    detector.onFailure(call(0, "kovač"), ERROR, null);
+    fail(call(0, "kovač"), ERROR);
     succeed();
     detector.onSuccess(call(0, "kovač"));
 
-    IntStream.range(1, 11).forEach(email -> detector.onFailure(call(email, "kovač"), ERROR, null));
+    IntStream.range(1, 11).forEach(email -> fail(call(email, "kovač"), ERROR));
 
     assertThat(breaker.getState()).isEqualTo(CircuitBreaker.State.OPEN);
   }
@@ -61,7 +64,7 @@ class FailureDetectorTest {
     FailureReport failure = FailureReport.http(status, null, "");
     for (int email = 0; email < 30; email++) {
       Call copy = shopCopy(email);
-      assertThat(detector.onFailure(copy, failure, null).affectsAll()).isFalse();
+      assertThat(fail(copy, failure).affectsAll()).isFalse();
     }
   }
 
@@ -100,10 +103,12 @@ class FailureDetectorTest {
             : FailureReport.smtp(stage, status, text);
 
     for (int email = 0; email < 5; email++) {
-      Call call =
-          call(email, "customer" + email)
-              .failedWith(report, FailureClassifier.rejectsSender(report), null);
-      assertThat(detector.onFailure(call, report, null).affectsAll()).isEqualTo(suspends);
+      Call call = call(email, "customer" + email);
+      assertThat(
+              detector
+                  .onFailure(call, Diagnosis.of(report, true), RefusalMark.NONE, false)
+                  .affectsAll())
+          .isEqualTo(suspends);
     }
   }
 
@@ -111,7 +116,8 @@ class FailureDetectorTest {
   void copyWaitsWithAllEmailsWhileTheAccountIsRejected() {
     FailureReport denied = FailureReport.http(403, null, "");
     Call copy = shopCopy(1);
-    assertThat(detector.onFailure(copy, denied, denied.masked()).affectsAll()).isTrue();
+    assertThat(detector.onFailure(copy, diagnosis(denied), RefusalMark.NONE, true).affectsAll())
+        .isTrue();
   }
 
   @Test
@@ -201,7 +207,14 @@ class FailureDetectorTest {
   @Test
   void restartedInstanceRecognizesTheRejectionThatSuspendedSending() {
     String refusal = rejection(1).masked() + "; check email.from";
-    assertThat(detector.onFailure(call(2, "b"), rejection(2), refusal).kind())
+    assertThat(
+            detector
+                .onFailure(
+                    call(2, "b"),
+                    diagnosis(rejection(2)),
+                    RefusalMark.NONE,
+                    isSame(refusal, rejection(2)))
+                .kind())
         .isEqualTo(FailureKind.ACCOUNT);
   }
 
@@ -220,11 +233,10 @@ class FailureDetectorTest {
   @ValueSource(strings = {"Daily quota exceeded", "Too many requests"})
   void limitThatOneEmailKeepsGettingWhileOthersSucceedIsItsOwn(String text) {
     FailureReport limit = FailureReport.http(429, null, text);
-    assertThat(IntStream.range(0, 5).mapToObj(_ -> fail(1, limit)))
-        .allMatch(failure -> failure.affectsAll() && !failure.alone());
+    assertThat(IntStream.range(0, 5).mapToObj(_ -> fail(1, limit))).allMatch(Failure::affectsAll);
     succeed();
     assertThat(IntStream.range(0, 5).mapToObj(_ -> fail(1, limit)))
-        .allMatch(failure -> !failure.affectsAll() && failure.alone());
+        .allMatch(failure -> failure.scope() == Scope.THIS_EMAIL);
   }
 
   @Test
@@ -240,7 +252,7 @@ class FailureDetectorTest {
     for (int pause = 0; pause < 10; pause++) {
       succeed();
       assertThat(IntStream.range(0, 2).mapToObj(email -> fail(email, limit)))
-          .noneMatch(Failure::alone);
+          .noneMatch(failure -> failure.scope() == Scope.THIS_EMAIL);
       fail(2, limit);
       fail(3, limit);
     }
@@ -253,7 +265,7 @@ class FailureDetectorTest {
 
     assertThat(IntStream.range(0, 9).mapToObj(email -> retry(email, false, limit, null)))
         .noneMatch(Failure::affectsAll)
-        .allMatch(failure -> Duration.ofMinutes(1).equals(failure.sharedFor()));
+        .allMatch(failure -> failure.mark().equals(RETRY));
   }
 
   @Test
@@ -272,9 +284,11 @@ class FailureDetectorTest {
     Failure last = null;
 
     for (String masked : List.of("*** quota", "Your ***", "*** ***")) {
-      Call call = call(masked.hashCode(), masked).failedWith(limit, false, Duration.ZERO);
-      last = detector.onFailure(call, limit.withText(masked), null);
-      assertThat(call.toString()).contains(call.eventId().toString()).doesNotContain("quota");
+      Call call = call(masked.hashCode(), masked);
+      last =
+          detector.onFailure(
+              call, diagnosis(limit).storedAs(masked), new RefusalMark.First(), false);
+      assertThat(last.toString()).contains(masked).doesNotContain("Your quota");
     }
 
     assertThat(last.kind()).isEqualTo(FailureKind.QUOTA);
@@ -317,7 +331,7 @@ class FailureDetectorTest {
     succeed();
     detector.onSuccess(slow);
 
-    assertThat(fail(0, quota).alone()).isTrue();
+    assertThat(fail(0, quota).scope()).isEqualTo(Scope.THIS_EMAIL);
   }
 
   @Test
@@ -337,8 +351,11 @@ class FailureDetectorTest {
 
   private Failure retry(int email, boolean probe, FailureReport report, String refusal) {
     Call call = Call.start(new UUID(0, email), email + "@example.com", probe, false);
-    return detector.onFailure(
-        call.failedWith(report, false, Duration.ofMinutes(1)), report, refusal);
+    return detector.onFailure(call, diagnosis(report), RETRY, isSame(refusal, report));
+  }
+
+  private static boolean isSame(String refusal, FailureReport report) {
+    return refusal != null && Signature.of(refusal).equals(Signature.of(report.masked()));
   }
 
   private FailureKind reject(int email) {
@@ -351,7 +368,11 @@ class FailureDetectorTest {
   }
 
   private Failure fail(int email, FailureReport report) {
-    return detector.onFailure(call(email, "customer" + email), report, null);
+    return fail(call(email, "customer" + email), report);
+  }
+
+  private Failure fail(Call call, FailureReport report) {
+    return detector.onFailure(call, diagnosis(report), RefusalMark.NONE, false);
   }
 
   private void succeed() {

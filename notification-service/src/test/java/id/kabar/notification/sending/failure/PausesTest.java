@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.failure;
 
+import static id.kabar.notification.sending.failure.GivenFailures.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.provider.FailureKind;
@@ -22,14 +23,14 @@ class PausesTest {
         CircuitBreakerConfig.custom().waitDurationInOpenState(Duration.ofSeconds(10)).build();
     Pauses pauses = new Pauses(CircuitBreaker.of("email", config), new Random(1));
     FailureReport report = FailureReport.http(429, null, "");
-    var quota = new Failure(report, FailureKind.QUOTA, true);
+    var quota = failure(report, FailureKind.QUOTA, Scope.ALL_EMAILS);
 
     assertThat(
             Stream.generate(() -> pauses.after(quota, Duration.ofMinutes(1)).toMillis()).limit(5))
         .doesNotHaveDuplicates()
         .allMatch(millis -> millis >= 22_500 && millis <= 37_500);
     var untilTomorrow =
-        new Failure(report.withRetryAfter(Duration.ofDays(1)), FailureKind.QUOTA, true);
+        failure(report.withRetryAfter(Duration.ofDays(1)), FailureKind.QUOTA, Scope.ALL_EMAILS);
     assertThat(pauses.after(untilTomorrow, null)).hasMinutes(5);
   }
 
@@ -38,7 +39,7 @@ class PausesTest {
   void probesLessOftenWhileTheirOutcomesAreUnknown(Duration failingFor, Duration pause) {
     var config =
         CircuitBreakerConfig.custom().waitDurationInOpenState(Duration.ofSeconds(10)).build();
-    var failure = new Failure(FailureReport.http(502, null, ""), FailureKind.UNKNOWN, true);
+    var failure = failure(FailureReport.http(502, null, ""), FailureKind.UNKNOWN, Scope.ALL_EMAILS);
     assertThat(
             new Pauses(CircuitBreaker.of("email", config), new Random(1))
                 .after(failure, failingFor))
@@ -50,7 +51,8 @@ class PausesTest {
   void triesARejectedPasswordRarely(int code, Duration failingFor, Duration pause) {
     var config =
         CircuitBreakerConfig.custom().waitDurationInOpenState(Duration.ofSeconds(10)).build();
-    var failure = new Failure(FailureReport.smtp(Stage.LOGIN, code, ""), FailureKind.ACCOUNT, true);
+    var failure =
+        failure(FailureReport.smtp(Stage.LOGIN, code, ""), FailureKind.ACCOUNT, Scope.ALL_EMAILS);
 
     assertThat(
             new Pauses(CircuitBreaker.of("email", config), new Random(1))

@@ -2,11 +2,14 @@ package id.kabar.notification.sending.failure;
 
 import static id.kabar.notification.sending.GivenEmails.claimed;
 import static id.kabar.notification.sending.GivenEmails.unknown;
+import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
+import static id.kabar.notification.sending.failure.GivenFailures.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.provider.FailureKind;
@@ -56,7 +59,7 @@ class RetryPolicyTest {
   @ParameterizedTest
   @EnumSource(names = {"QUOTA", "RATE_LIMIT"})
   void deadLettersAnEmailThatKeepsGettingALimitAlone(FailureKind kind) {
-    var failure = new Failure(FailureReport.http(429, null, ""), kind, false, true);
+    var failure = failure(FailureReport.http(429, null, ""), kind, Scope.THIS_EMAIL);
     assertThat(policy.afterFailure(claimed(0, null), SMTP, failure, true, false))
         .isInstanceOfSatisfying(Retry.class, retry -> assertThat(retry.failures()).isOne());
     assertThat(policy.afterFailure(claimed(4, null), SMTP, failure, true, false))
@@ -126,7 +129,11 @@ class RetryPolicyTest {
     return policy.afterFailure(
         claimed(4, null),
         SMTP,
-        new Failure(report, kind, suspended, false, sharedFor),
+        new Failure(
+            diagnosis(report),
+            kind,
+            suspended ? Scope.ALL_EMAILS : Scope.THIS_CALL,
+            new RefusalMark.Repeated(sharedFor)),
         !suspended,
         false);
   }
@@ -134,11 +141,7 @@ class RetryPolicyTest {
   private static Failure judged(String email, FailureReport report) {
     Call call = Call.start(UUID.randomUUID(), "a@example.com", false, email.equals("copy"));
     return new FailureDetector(CircuitBreaker.ofDefaults("email"))
-        .onFailure(
-            call.failedWith(
-                report, email.equals("brand") && FailureClassifier.rejectsSender(report), null),
-            report,
-            null);
+        .onFailure(call, Diagnosis.of(report, email.equals("brand")), RefusalMark.NONE, false);
   }
 
   @Test
@@ -153,7 +156,7 @@ class RetryPolicyTest {
   @Test
   void retryAfterOfOneEmailDelaysThatEmail() {
     FailureReport report = FailureReport.http(429, null, "").withRetryAfter(Duration.ofDays(1));
-    var failure = new Failure(report, FailureKind.RATE_LIMIT, false);
+    var failure = failure(report, FailureKind.RATE_LIMIT, Scope.THIS_CALL);
     assertThat(((Retry) policy.afterFailure(claimed(0, null), HTTP, failure, true, false)).delay())
         .hasMinutes(5);
   }
@@ -175,7 +178,8 @@ class RetryPolicyTest {
   }
 
   private Result after(FailureKind kind, ClaimedEmail email, SelectedProvider provider) {
-    var failure = new Failure(FailureReport.noResponse(Stage.END_OF_DATA, "failed"), kind, true);
+    var failure =
+        failure(FailureReport.noResponse(Stage.END_OF_DATA, "failed"), kind, Scope.ALL_EMAILS);
     return policy.afterFailure(email, provider, failure, false, false);
   }
 }

@@ -1,11 +1,12 @@
 package id.kabar.notification.sending.state;
 
+import static id.kabar.notification.sending.failure.GivenFailures.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
-import id.kabar.notification.sending.failure.Failure;
+import id.kabar.notification.sending.failure.Scope;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
@@ -89,7 +90,7 @@ class ProviderTableIT {
   }
 
   private String untriedWaitAfter(FailureReport report) {
-    table.suspend(Duration.ofMinutes(1), new Failure(report, FailureKind.ACCOUNT, true, false));
+    table.suspend(Duration.ofMinutes(1), failure(report, FailureKind.ACCOUNT, Scope.ALL_EMAILS));
     return jdbc.sql("select coalesce((untried_probe_at - now())::text, 'never') from provider")
         .query(String.class)
         .single();

@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.state;
 
+import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
@@ -9,6 +10,7 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.sending.GivenEmails;
 import id.kabar.notification.sending.failure.Call;
@@ -73,7 +75,8 @@ class SendingStateTest {
     UUID failing = UUID.randomUUID();
 
     for (int attempt = 0; attempt < 3; attempt++) {
-      sending.onFailure(Call.start(failing, "a@example.com", false, false), report);
+      sending.onFailure(
+          Call.start(failing, "a@example.com", false, false), diagnosis(report), RefusalMark.NONE);
       sending.onSuccess(Call.start(UUID.randomUUID(), "b@example.com", false, false));
     }
 
@@ -109,7 +112,8 @@ class SendingStateTest {
     new FallbackState(breaker, Clock.systemUTC())
         .onFailure(
             Call.start(UUID.randomUUID(), "a@example.com", false, false),
-            FailureReport.http(503, null, ""));
+            diagnosis(FailureReport.http(503, null, "")),
+            RefusalMark.NONE);
 
     assertThat(output).contains("suspended by its circuit breaker");
   }
