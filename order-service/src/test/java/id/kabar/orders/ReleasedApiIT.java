@@ -15,11 +15,7 @@ class ReleasedApiIT {
   @Autowired Shop shop;
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "2577262", "48e5e04", "56b6b35", "5c86e2f", "20ffe7b", "33e5667", "9aaf265", "95fbc1c",
-        "b4995bc"
-      })
+  @ValueSource(strings = {"95fbc1c", "b4995bc"})
   void keepsReleasedRoutesParametersAndFields(String release) throws IOException {
     assertThat(ReleasedApi.missingFrom(shop.get("/v3/api-docs").json(), release)).isEmpty();
   }

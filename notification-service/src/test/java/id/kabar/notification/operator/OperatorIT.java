@@ -217,11 +217,6 @@ class OperatorIT extends RunningService {
   void keepsReleasedRoutesParametersAndFields() throws Exception {
     JsonNode api = get("/v3/api-docs");
 
-    assertThat(ReleasedApi.missingFrom(api, "56b6b35")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "5c86e2f")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "20ffe7b")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "33e5667")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "9aaf265")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "b4995bc")).isEmpty();
   }

@@ -300,9 +300,6 @@ class OperatorIT {
   void keepsReleasedRoutesParametersAndFields() throws Exception {
     JsonNode api = http.get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
 
-    assertThat(ReleasedApi.missingFrom(api, "56b6b35")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "5c86e2f")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "20ffe7b")).isEmpty(); // unchanged up to 9aaf265
     assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "b4995bc")).isEmpty();
   }

@@ -1,12 +1,10 @@
 package id.kabar.testservers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,17 +16,10 @@ public final class ReleasedApi {
 
   /** Returns the release's routes, parameters and fields that the description lacks. */
   public static List<String> missingFrom(JsonNode description, String release) throws IOException {
-    Set<String> offered = offers(description);
-    return offersOf(release).filter(line -> !offered.contains(line)).toList();
-  }
-
-  /** The fixtures up to 0.6.0 are lists of lines, and the later ones whole descriptions. */
-  private static Stream<String> offersOf(String release) throws IOException {
-    var lines = new ClassPathResource("released/" + release + "-api.txt");
-    var description = new ClassPathResource("released/" + release + "-openapi.json");
-    return lines.exists()
-        ? lines.getContentAsString(UTF_8).lines()
-        : offers(JsonMapper.shared().readTree(description.getContentAsByteArray())).stream();
+    var file = new ClassPathResource("released/" + release + "-openapi.json");
+    Set<String> missing = offers(JsonMapper.shared().readTree(file.getContentAsByteArray()));
+    missing.removeAll(offers(description));
+    return List.copyOf(missing);
   }
 
   /** A line for each route, parameter and field. */
