@@ -11,7 +11,7 @@ import { listUrl } from './route.js';
  * @property {Record<string, number>} balance
  * @property {string} coveredFrom
  * @property {{from: string, to: string} | null} gap
- * @property {{open: number, wrongRecipients?: {open: number, rows: number}} | null} rejectedReports
+ * @property {{open: number, wrongRecipients: {open: number, rows: number}} | null} rejectedReports
  * @property {{enabled: boolean, problem: string | null, waiting: number, oldestWaitingSeconds: number, failed: number} | null} shopOutbox
  */
 

@@ -11,7 +11,7 @@ import { markStages, showCount, showWaiting } from './stages.js';
  * @property {string | null} reason
  * @property {string | null} lastFailure
  * @property {{name: string, active: boolean} | null} fallback
- * @property {{emails: number, oldestMillis: number}} [pending] version 0.7.0 omits it
+ * @property {{emails: number, oldestMillis: number}} pending
  */
 
 /** @type {boolean | undefined} */
@@ -42,7 +42,7 @@ function showArrivals(report) {
 
 /** @param {Provider} provider */
 function showInbox({ reason, lastFailure, fallback, pending }) {
-  showWaiting('inbox', pending?.emails, pending?.oldestMillis);
+  showWaiting('inbox', pending.emails, pending.oldestMillis);
   paused = reason === 'MANUAL';
   showDelay();
   byId('fallback').textContent = fallback?.active

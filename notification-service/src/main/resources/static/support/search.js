@@ -48,7 +48,7 @@ function matchItem({ id, orderNumber, kind, key, reference, recipient, at, match
  */
 function outcomeOf({ matches, rejectedReports, more, otherDomains, partialAddresses }, text) {
   const rejection = rejectedReports.length > 0 && 'Kabar rejected the shop’s request, so no email was sent.';
-  if (otherDomains?.length) {
+  if (otherDomains.length) {
     const beginning = rejection ? `${rejection} The other results` : `Kabar has no email for “${text}”. These`;
     return `${beginning} have the same name at another domain: a typing mistake, or another person. Check with the customer.`;
   }
@@ -80,7 +80,7 @@ export async function showSearch(text) {
     if (search !== latestSearch) return;
     if (result.matches.some(match => match.matchedBy === 'ADDRESS')) hideSearchText();
     showOutcome(outcomeOf(result, text), [...result.matches.map(match => matchItem(match)), ...result.rejectedReports.map(report => rejectedReport(report, () => showSearch(text))),
-      ...(result.otherDomains ?? []).map(match => matchItem(match, 'possibly another person’s'))]);
+      ...result.otherDomains.map(match => matchItem(match, 'possibly another person’s'))]);
     byId('search-status').append(element('strong', 'on-its-way', 'A recent email may still be on its way from the shop to Kabar. Search again when the delay is over.'));
     return result;
   } catch (problem) {

@@ -78,6 +78,6 @@
 /** @typedef {{id: number, canBeHandled?: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
 /** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, kinds: string[], storedKinds?: string[]}} EmailPage */
 /** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean, latest?: ListedEmail, mostUrgent?: ListedEmail | null}} Match */
-/** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean, otherDomains?: Match[], partialAddresses?: boolean}} SearchResult */
+/** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean, otherDomains: Match[], partialAddresses: boolean}} SearchResult */
 
 export {};

@@ -48,6 +48,7 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
             .view()
             .put("message", email.event.has("messageBytes"))
             .put("private", email.event.has("private"))
+            .put("ccOrBcc", false)
             .put(
                 "subject",
                 email.event.has("private") ? null : email.message.path("subject").stringValue(null))
@@ -128,6 +129,8 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
   /** The only other domain that it tries is gmial.com, for gmail.com. */
   private Object search(String text, boolean partial) {
     var result = new HashMap<>(matches(text));
+    result.put("partialAddresses", partial);
+    result.put("otherDomains", List.of());
     if (partial && text.endsWith("@gmail.com")) {
       result.put("otherDomains", matches(text.replace("@gmail", "@gmial")).get("matches"));
     }

@@ -44,7 +44,8 @@ public final class GivenOrders {
           "/emails", "{\"emails\":[]}",
           "/events/[^/]+/attachments", "{\"attachments\":[]}",
           "/corrected-orders", "{\"next\":\"1970-01-01T00:00:00Z\"}",
-          "/rejected-reports", "{\"open\":0,\"reports\":[]}",
+          "/rejected-reports",
+              "{\"open\":0,\"reports\":[],\"wrongRecipients\":{\"open\":0,\"rows\":0,\"lastHour\":0}}",
           "/shop-outbox", NO_SHOP_OUTBOX);
 
   private static final Instant PAID_AT = Instant.parse("2026-11-30T10:15:30.123456Z");
@@ -128,7 +129,8 @@ public final class GivenOrders {
     String reports =
         """
         {"open":1,"reports":[{"id":7,"kind":"payment","orderNumber":"%s","attempts":1,"status":400,
-         "firstAt":"2026-11-30T10:15:00Z","lastAt":"2026-11-30T10:15:00Z","detail":"totalAmount is required"}]}
+         "firstAt":"2026-11-30T10:15:00Z","lastAt":"2026-11-30T10:15:00Z","detail":"totalAmount is required",
+         "wrongRecipient":false}],"wrongRecipients":{"open":0,"rows":0,"lastHour":0}}
         """
             .formatted(number);
     server.stubFor(get("/rejected-reports").willReturn(okJson(reports)));
@@ -139,7 +141,7 @@ public final class GivenOrders {
                 okJson(
                     reports.replace(
                         "\"open\":1,\"reports\"",
-                        "\"matches\":[],\"more\":false,\"rejectedReports\""))));
+                        "\"matches\":[],\"more\":false,\"otherDomains\":[],\"partialAddresses\":false,\"rejectedReports\""))));
     for (var each : Map.of("/rejected-reports", reports, "/orders", "{\"orders\":[]}").entrySet()) {
       server.stubFor(
           get(urlPathEqualTo(each.getKey()))

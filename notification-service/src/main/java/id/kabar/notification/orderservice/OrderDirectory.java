@@ -28,14 +28,14 @@ public class OrderDirectory {
 
   private static final int IDS_PER_REQUEST = 100;
 
-  /** At most 20 matches, the exact ones first. Version 0.6.0 omits the last two fields. */
+  /** At most 20 matches, the exact ones first. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Matches(
       List<Match> matches,
       List<RejectedReport> rejectedReports,
       boolean more,
-      @Nullable List<Match> otherDomains,
-      @Nullable Boolean partialAddresses) {}
+      List<Match> otherDomains,
+      boolean partialAddresses) {}
 
   /** An order, or a requested email if it has a kind and a key. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -98,10 +98,10 @@ public class OrderDirectory {
       @Nullable String reference,
       boolean toCustomer,
       @Nullable String recipient,
-      @Nullable Boolean message,
-      @JsonProperty("private") @Nullable Boolean isPrivate,
+      boolean message,
+      @JsonProperty("private") boolean isPrivate,
       @Nullable String subject,
-      @Nullable Boolean ccOrBcc,
+      boolean ccOrBcc,
       @Nullable String messageId) {
 
     /** Includes the characters that reverse the text after them. */

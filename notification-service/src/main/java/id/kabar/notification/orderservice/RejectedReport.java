@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind payment, refund, shipment, or confirmation for an order that is paid later; from the
  *     shop's outbox also order, correction or unknown
  * @param detail why its latest attempt was rejected
- * @param wrongRecipient whether it is an email whose recipient is its only error; null from version
- *     0.6.0
+ * @param wrongRecipient whether it is an email whose recipient is its only error
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RejectedReport(
@@ -31,7 +30,7 @@ public record RejectedReport(
     int status,
     String detail,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Fault> errors,
-    @Nullable Boolean wrongRecipient) {
+    boolean wrongRecipient) {
 
   /** A field that is missing, invalid or in conflict. */
   @JsonIgnoreProperties(ignoreUnknown = true)

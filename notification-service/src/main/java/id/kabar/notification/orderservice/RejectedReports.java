@@ -1,6 +1,5 @@
 package id.kabar.notification.orderservice;
 
-import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.time.Instant;
@@ -16,11 +15,6 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RejectedReports(
     int open, List<RejectedReport> reports, WrongRecipients wrongRecipients) {
-
-  /** Version 0.6.0 does not count them apart. */
-  public RejectedReports {
-    wrongRecipients = requireNonNullElse(wrongRecipients, WrongRecipients.NONE);
-  }
 
   /** The open reports of emails whose recipient is their only error, and their failed rows. */
   @JsonIgnoreProperties(ignoreUnknown = true)

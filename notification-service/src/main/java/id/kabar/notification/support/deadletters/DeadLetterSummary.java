@@ -37,14 +37,14 @@ record DeadLetterSummary(
       @Nullable String subject, @JsonProperty("private") boolean isPrivate, boolean ccOrBcc) {}
 
   DeadLetterSummary withTitle(@Nullable EmailRecipient request, boolean subjects) {
-    if (request == null || !Boolean.TRUE.equals(request.message())) {
+    if (request == null || !request.message()) {
       return this;
     }
     var title =
         new MessageTitle(
             subjects ? request.shownSubject() : null,
-            Boolean.TRUE.equals(request.isPrivate()),
-            !copy && Boolean.TRUE.equals(request.ccOrBcc()));
+            request.isPrivate(),
+            !copy && request.ccOrBcc());
     return new DeadLetterSummary(
         letter,
         kind,

@@ -136,8 +136,8 @@ public class EmailRows {
         order == null ? null : order.orderNumber(),
         request == null ? null : request.key(),
         request == null ? null : request.reference(),
-        request != null && Boolean.TRUE.equals(request.message()),
-        request != null && Boolean.TRUE.equals(request.isPrivate()),
+        request != null && request.message(),
+        request != null && request.isPrivate(),
         request != null && subjects ? request.shownSubject() : null,
         dispatch.copyOf() != null
             ? kinds
@@ -152,7 +152,7 @@ public class EmailRows {
         selected.nextActor() == NextActor.PERSON,
         selected.handled(),
         copy,
-        !copy && request != null && Boolean.TRUE.equals(request.ccOrBcc()),
+        !copy && request != null && request.ccOrBcc(),
         dispatch.resend());
   }
 

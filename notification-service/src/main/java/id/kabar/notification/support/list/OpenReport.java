@@ -36,7 +36,7 @@ record OpenReport(
         report.lastAt(),
         summary(report),
         report.detail(),
-        Boolean.TRUE.equals(report.wrongRecipient()));
+        report.wrongRecipient());
   }
 
   private static String summary(RejectedReport report) {

@@ -1,7 +1,6 @@
 package id.kabar.notification.support.list;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.operator.Problems;
@@ -112,8 +111,8 @@ class TextSearch {
         describe(found.matches(), customerData),
         found.rejectedReports().stream().map(OpenReport::of).toList(),
         found.more(),
-        describe(requireNonNullElse(found.otherDomains(), List.of()), customerData),
-        Boolean.TRUE.equals(found.partialAddresses()));
+        describe(found.otherDomains(), customerData),
+        found.partialAddresses());
   }
 
   private List<SearchMatch> describe(List<OrderDirectory.Match> matches, boolean subjects) {

@@ -195,7 +195,7 @@ class EmailListPageIT extends ServiceWithWebhooks {
         """
         const send = window.fetch;
         window.fetch = (url, options) => !url.endsWith('q=nothing') ? send(url, options) : new Promise(respond =>
-            window.respondLate = () => respond({ ok: true, json: async () => ({ matches: [], rejectedReports: [] }) }));
+            window.respondLate = () => respond({ ok: true, json: async () => ({ matches: [], rejectedReports: [], otherDomains: [] }) }));
         """);
     browser.find("#query").sendKeys("#");
     browser.shows("#search-status", "Type the order number");
