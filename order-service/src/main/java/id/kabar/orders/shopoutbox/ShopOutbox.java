@@ -254,12 +254,7 @@ public class ShopOutbox implements FailedRows {
   }
 
   private Optional<RowKey> keyOfFailedRow(long id) {
-    return inTransaction(
-        (shop, _) ->
-            shop.sql(ShopOutboxSql.FAILED_ROW)
-                .param("id", id)
-                .query((row, _) -> new RowKey(id, row.getLong("created_ms")))
-                .optional());
+    return inTransaction((shop, _) -> shop.keyOfFailedRow(id));
   }
 
   private boolean deleteFailedRow(long id) {

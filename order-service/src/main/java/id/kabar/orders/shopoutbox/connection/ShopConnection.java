@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.connection;
 
+import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -8,6 +9,7 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -153,6 +155,11 @@ public final class ShopConnection implements AutoCloseable {
       TableKey.requireAtMost(ids, changed[i]);
     }
     return changed;
+  }
+
+  /** Returns nothing unless the row is failed. */
+  public Optional<RowKey> keyOfFailedRow(long id) {
+    return sql(ShopOutboxSql.FAILED_ROW).param("id", id).query(RowKey.class).optional();
   }
 
   /** Locks the rows that no other transaction holds, and returns their ids. */

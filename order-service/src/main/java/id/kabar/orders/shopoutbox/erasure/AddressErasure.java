@@ -117,7 +117,7 @@ final class AddressErasure {
     if (known.stream().map(Stored::subject).anyMatch(changes.subjects()::contains)) {
       return false;
     }
-    for (ExpiredAddresses.Entry entry : expired.of(request, unfinished)) {
+    for (ExpiredAddresses.Entry entry : expired.deleteSupersededAndFind(request, unfinished)) {
       unrecorded.add(entry.orderNumber());
       changes
           .rows()

@@ -126,14 +126,9 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
   /** Returns a row without reading its payload; nothing unless it is failed. */
   Optional<Stored> failed(RowKey key, String orderNumber) {
     var report = new Report("", null, orderNumber, null);
-    return shop.inTransaction(
-            _ ->
-                shop.sql(ShopOutboxSql.FAILED_ROW)
-                    .param("id", key.id())
-                    .query(Long.class)
-                    .optional())
-        .filter(createdMs -> createdMs == key.createdMs())
-        .map(createdMs -> new Stored(key.id(), createdMs, 0, "failed", false, report));
+    return shop.inTransaction(_ -> shop.keyOfFailedRow(key.id()))
+        .filter(key::equals)
+        .map(_ -> new Stored(key.id(), key.createdMs(), 0, "failed", false, report));
   }
 
   List<Long> unfinishedIds() {

@@ -98,8 +98,8 @@ public record ExpiredAddresses(JdbcClient kabar, Reports reports) {
     return kabar.sql(RowErasureSql.EXPIRED).query(Entry.class).list();
   }
 
-  /** The rows that only a digest connects to the erased person. */
-  List<Entry> of(AddressErasure.Request erasure, List<Stored> unfinished) {
+  /** Returns the rows that only a remaining digest connects to the erased person. */
+  List<Entry> deleteSupersededAndFind(AddressErasure.Request erasure, List<Stored> unfinished) {
     var query =
         kabar
             .sql(RowErasureSql.EXPIRED_OF_ERASURE)

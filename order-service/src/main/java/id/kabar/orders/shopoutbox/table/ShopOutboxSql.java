@@ -228,7 +228,7 @@ public final class ShopOutboxSql {
       """;
 
   public static final String FAILED_ROW =
-      "select EPOCH_MS[created_at] as created_ms from kabar_outbox where id = :id and status = 'failed'";
+      "select id, EPOCH_MS[created_at] as created_ms from kabar_outbox where id = :id and status = 'failed'";
 
   /** A correction may have a mistyped number, so it is retried only by its id. */
   public static final String RETRIABLE =
