@@ -42,7 +42,7 @@ final class Pruner {
     addresses.keep(shop, ids);
     // A row that was retried meanwhile keeps its new payload.
     LongFunction<List<Long>> stillExpired =
-        now -> expired.apply(now).stream().filter(ids::contains).toList();
+        now -> ids.isEmpty() ? ids : expired.apply(now).stream().filter(ids::contains).toList();
     return change(shop, "failed", stillExpired, ShopOutboxSql.ERASE_PAYLOAD);
   }
 
