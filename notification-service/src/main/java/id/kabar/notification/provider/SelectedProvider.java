@@ -198,9 +198,10 @@ public final class SelectedProvider {
     return failure.withText(failure.report().text().replaceAll(names, "***"));
   }
 
-  /** See {@link EmailProvider#checkLogin()}. */
-  public Optional<String> checkLogin() {
-    return Deadline.within(maxCallTime, provider::checkLogin);
+  /** See {@link EmailProvider#checkLogin()}. The limit can only shorten the time of a call. */
+  public Optional<String> checkLogin(Duration limit) {
+    return Deadline.within(
+        limit.compareTo(maxCallTime) < 0 ? limit : maxCallTime, provider::checkLogin);
   }
 
   public boolean supportsLookup() {

@@ -1,13 +1,12 @@
 package id.kabar.notification.sending.state;
 
-import id.kabar.notification.provider.Deadline;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,25 +34,21 @@ record LoginCheck(
   }
 
   static List<LoginCheck> runAll(EmailProviders providers) {
-    return runAll(providers, SelectedProvider::maxCallTime);
+    return runAll(providers, ChronoUnit.FOREVER.getDuration());
   }
 
-  static List<LoginCheck> runAll(
-      EmailProviders providers, Function<SelectedProvider, Duration> limit) {
+  static List<LoginCheck> runAll(EmailProviders providers, Duration limit) {
     return providers.all().stream()
         .map(
             each ->
-                run(
-                    each,
-                    each.equals(providers.primary()) ? Role.PRIMARY : Role.FALLBACK,
-                    limit.apply(each)))
+                run(each, each.equals(providers.primary()) ? Role.PRIMARY : Role.FALLBACK, limit))
         .toList();
   }
 
   private static LoginCheck run(SelectedProvider provider, Role role, Duration limit) {
     boolean keys = provider.supportsIdempotencyKeys();
     try {
-      Optional<String> verified = Deadline.within(limit, provider::checkLogin);
+      Optional<String> verified = provider.checkLogin(limit);
       return new LoginCheck(
           provider.name(),
           role,

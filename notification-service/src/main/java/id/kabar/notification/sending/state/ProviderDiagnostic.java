@@ -28,7 +28,7 @@ record ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailS
   @Override
   public List<Finding> run() {
     List<Finding> findings = new ArrayList<>();
-    LoginCheck.runAll(providers, _ -> LOGIN_LIMIT).forEach(check -> findings.add(login(check)));
+    LoginCheck.runAll(providers, LOGIN_LIMIT).forEach(check -> findings.add(login(check)));
     providers.all().forEach(provider -> limitsForMessages(provider).ifPresent(findings::add));
     findings.add(state(sending.refresh()));
     if (settings.redirectTo() != null) {

@@ -88,7 +88,7 @@ class ProviderDiagnosticTest {
         .thenReturn(
             List.of(new SelectedProvider("smtp", silent, Duration.ofSeconds(10), Duration.ZERO)));
 
-    LoginCheck check = LoginCheck.runAll(providers, _ -> Duration.ofMillis(20)).getFirst();
+    LoginCheck check = LoginCheck.runAll(providers, Duration.ofMillis(20)).getFirst();
 
     assertThat(check.detail()).contains("within 20 ms");
     assertThat(check.settings()).isEqualTo("the protocol");
