@@ -172,14 +172,17 @@ public final class LocalCli implements GlobalOptions {
   private Optional<Platform> platformInsteadOf(LocalStack stack) {
     return options.data().isPresent() || stack.isRunning()
         ? Optional.empty()
-        : LocalDeployment.running(stack, null).stream().map(LocalDeployment::platform).findFirst();
+        : LocalDeployment.inContainers()
+            .filter(LocalDeployment::runs)
+            .map(LocalDeployment::platform)
+            .findFirst();
   }
 
   LocalStack runningStackFor(ProcessCommand command) {
     return requireRunning(stackFor(command));
   }
 
-  private static LocalStack requireRunning(LocalStack stack) {
+  static LocalStack requireRunning(LocalStack stack) {
     if (!stack.isRunning()) {
       throw new NotRunning(
           "No stack is running in %s. `./kabar up` starts one.".formatted(stack.home()));

@@ -3,6 +3,7 @@ package id.kabar.localstack.command;
 import id.kabar.localstack.InstanceName;
 import id.kabar.localstack.LocalStack;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.Polling;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
@@ -54,10 +55,10 @@ final class Logs implements Callable<Integer> {
     return name == null ? printMerged(stack) : print(stack, InstanceName.parse(name));
   }
 
-  private int printMerged(LocalStack stack) throws IOException, InterruptedException {
+  private int printMerged(LocalStack stack) throws IOException {
     var logs = new MergedLogs(stack.folder(), System.out::println);
     if (logs.isEmpty()) {
-      kabar.runningStackFor(ProcessCommand.LOGS); // throws unless the services are about to start
+      LocalCli.requireRunning(stack); // throws unless the services are about to start
     }
     logs.printLast(lines);
     if (!stack.isRunning()) {
@@ -65,7 +66,7 @@ final class Logs implements Callable<Integer> {
           "The stack in %s is stopped; these lines are from an earlier run.", stack.home());
     }
     while (follow && !System.out.checkError()) { // an error means that a pipe's reader has exited
-      Thread.sleep(POLL);
+      Polling.pause(POLL);
       logs.printNew();
     }
     return 0;

@@ -36,7 +36,11 @@ public interface LocalDeployment extends Deployment {
    * @throws NotRunning if it does not run
    */
   static LocalDeployment find(LocalStack local, @Nullable Platform wanted) {
-    List<LocalDeployment> running = running(local, wanted);
+    List<LocalDeployment> running =
+        Stream.concat(Stream.of(new StackDeployment(local)), inContainers())
+            .filter(deployment -> wanted == null || deployment.platform() == wanted)
+            .filter(LocalDeployment::runs)
+            .toList();
     if (running.isEmpty()) {
       throw new NotRunning(
           "Kabar is not running%s. Start it with %s. For a remote deployment, use --context or the URL options in `./kabar --help`."
@@ -56,16 +60,12 @@ public interface LocalDeployment extends Deployment {
     return running.getFirst();
   }
 
-  /** Returns those that run on the selected platform, or on any if none is selected. */
-  static List<LocalDeployment> running(LocalStack local, @Nullable Platform wanted) {
+  /** Those on Compose and kind, whether they run or not. */
+  static Stream<LocalDeployment> inContainers() {
     Path folder = Checkout.find().root();
-    return Stream.<LocalDeployment>of(
-            new StackDeployment(local),
-            new ComposeDeployment(new Tool(folder, List.of("docker"))),
-            new KindDeployment(new Tool(folder, List.of("kubectl"))))
-        .filter(deployment -> wanted == null || deployment.platform() == wanted)
-        .filter(LocalDeployment::runs)
-        .toList();
+    return Stream.of(
+        new ComposeDeployment(new Tool(folder, List.of("docker"))),
+        new KindDeployment(new Tool(folder, List.of("kubectl"))));
   }
 
   /**
