@@ -176,6 +176,29 @@ class OperatorCommandsTest {
         .doesNotContain("notLookedAt");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"dryRun":false,"matched":1,"discarded":1,"notLookedAt":0} | Discarded 1 of 1 matching open dead letter.
+          {"dryRun":false,"matched":0,"discarded":0,"notLookedAt":0} | Discarded 0 of 0 matching open dead letters.
+          {"dryRun":true,"matched":7,"discarded":2,"notLookedAt":5}  | Would discard 2 of 7 matching open dead letters. Beyond the limit: 5.
+          """)
+  void discardIsReportedInSentencesOrAsJson(String response, String text) throws IOException {
+    assertThat(output(response, "dead-letters", "discard", "--all", "--reason=test"))
+        .isEqualToNormalizingWhitespace(text);
+    assertThat(output(response, "dead-letters", "discard", "--all", "--reason=test", "--json"))
+        .isEqualToIgnoringWhitespace(response);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0 open dead letters.", "1, 1 open dead letter: 1 POISON"})
+  void countsNoneOrOneOpenDeadLetter(int open, String text) throws IOException {
+    assertThat(output("{\"matched\":" + open + "}", "dead-letters", "--cause=POISON"))
+        .isEqualToNormalizingWhitespace(text);
+  }
+
   @Test
   void dryRunListsRejectionsWithTheirReasons() throws IOException {
     String response =
@@ -185,7 +208,7 @@ class OperatorCommandsTest {
           "refused":[{"id":9,"reason":"TOO_MANY_REPLAYS","explanation":"It came back."}]}
         """;
     assertThat(output(response, "dead-letters", "replay", "7", "9", "--dry-run"))
-        .startsWith("Would replay 2 of the 4 open dead letters that matched.\n")
+        .startsWith("Would replay 2 of 4 matching open dead letters.\n")
         .contains(
             "Forced despite OUTCOME_UNKNOWN: 2.",
             "Skipped because of TOO_MANY_REPLAYS: 1.",
@@ -328,7 +351,7 @@ class OperatorCommandsTest {
       CommandRun run = deployment.kabar(("dead-letters " + words).split(" ", -1));
 
       assertThat(run.code()).isEqualTo(code);
-      assertThat(run.output()).contains("matched");
+      assertThat(run.output()).containsPattern("match(ed|ing)");
       assertThat(deployment.requests()).singleElement().asString().doesNotContain("requireMatch");
     }
   }

@@ -3,6 +3,7 @@ package id.kabar.faulttesting.history;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import id.kabar.operatorcli.output.Terminal;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +53,7 @@ public record Verdict(String run, Figures figures, List<Violation> violations) {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder(run).append("History check: ");
-    text.append(isClean() ? "clean" : violations.size() + " violations").append('\n');
+    text.append(isClean() ? "clean" : Terminal.plural(violations.size(), "violation")).append('\n');
     text.append(figures.toString().indent(2));
     if (!isAtRest()) {
       text.append(

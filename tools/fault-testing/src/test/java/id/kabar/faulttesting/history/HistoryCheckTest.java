@@ -196,6 +196,14 @@ class HistoryCheckTest {
   }
 
   @Test
+  void verdictCountsOneViolationInTheSingular() {
+    Past past = Past.of("a");
+    past.change(Delivery.class, it -> new Delivery(it.key(), 2, 0));
+
+    assertThat(past.judge().toString()).contains("History check: 1 violation\n");
+  }
+
+  @Test
   void verdictShowsOneExampleOfEachKindAndNoPayload() {
     Past past = Past.of("a", "b");
     past.change(Delivery.class, it -> new Delivery(it.key(), 2, 0));

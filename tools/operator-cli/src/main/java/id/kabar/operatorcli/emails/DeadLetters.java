@@ -8,7 +8,6 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.DeploymentOption;
-import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
@@ -75,8 +74,8 @@ public final class DeadLetters implements Callable<Integer> {
       Map<String, Long> causes = causes(service);
       long open = causes.values().stream().mapToLong(Long::longValue).sum();
       Terminal.info(
-          "%s open dead letters: %s",
-          open,
+          open == 0 ? "%s." : "%s: %s",
+          Terminal.plural(open, "open dead letter"),
           causes.entrySet().stream()
               .map(each -> each.getValue() + " " + each.getKey())
               .collect(joining(", ")));
@@ -351,7 +350,22 @@ public final class DeadLetters implements Callable<Integer> {
     }
     selection.require();
     return selection.post(
-        call, "/discard", (_, report) -> report, (report, _) -> Table.print(report));
+        call, "/discard", (_, report) -> report, (report, _) -> printDiscarded(report));
+  }
+
+  private static void printDiscarded(JsonNode report) {
+    Terminal.info(
+        "%s %s of %s.",
+        report.path("dryRun").asBoolean(false) ? "Would discard" : "Discarded",
+        text(report, "discarded"),
+        matches(report));
+    if (report.path("notLookedAt").asLong(0) > 0) {
+      Terminal.info(sentence(report, "Beyond the limit: {notLookedAt}."));
+    }
+  }
+
+  static String matches(JsonNode report) {
+    return Terminal.plural(report.path("matched").asLong(0), "matching open dead letter");
   }
 
   @Command(description = "Record that emails with an unknown outcome arrived; they count as sent.")
@@ -369,10 +383,10 @@ public final class DeadLetters implements Callable<Integer> {
     long arrived = report.path("arrived").asLong(0);
     long left = report.path("notLookedAt").asLong(0);
     Terminal.info(
-        "%s as arrived: %s of %s matching open dead letters.",
+        "%s as arrived: %s of %s.",
         report.path("dryRun").asBoolean(false) ? "Would be recorded" : "Recorded",
         arrived,
-        matched);
+        matches(report));
     if (matched > arrived + left) {
       Terminal.info(
           byId

@@ -34,8 +34,8 @@ final class ReplayReport {
 
   private static String result(JsonNode report, JsonNode job) {
     if (report.path("dryRun").asBoolean(false)) {
-      return sentence(
-          report, "Would replay {replayed} of the {matched} open dead letters that matched.");
+      return "Would replay %s of %s."
+          .formatted(text(report, "replayed"), DeadLetters.matches(report));
     }
     if (!job.isObject()) {
       return "Nothing was replayed, because no open dead letter matched.";

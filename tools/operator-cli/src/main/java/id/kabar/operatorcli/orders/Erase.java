@@ -178,6 +178,6 @@ public final class Erase implements Callable<Integer> {
   }
 
   private static String count(JsonNode number, String noun) {
-    return number.asLong(0) + " " + noun + (number.asLong(0) == 1 ? "" : "s");
+    return Terminal.plural(number.asLong(0), noun);
   }
 }

@@ -51,6 +51,11 @@ public final class Terminal {
     print(System.err, styled(Style.fg_red, "kabar:") + " " + format, values);
   }
 
+  /** Such as "1 email" or "2 emails". */
+  public static String plural(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
+  }
+
   /** The text in a style where there is a terminal that wants it; NO_COLOR is respected. */
   public static String styled(Style style, String text) {
     return Ansi.AUTO.enabled() ? style.on() + text + style.off() : text;
