@@ -140,6 +140,15 @@ class KabarScriptIT {
   }
 
   @Test
+  void suggestedCommandsWorkOutsideTheCheckout() throws Exception {
+    takeBuilt(checkout("my kabar"));
+
+    Run run = run(folder, Map.of(), "'my kabar/kabar' --data data status");
+
+    assertThat(run.output()).contains("`'my kabar/kabar' --data data up`");
+  }
+
+  @Test
   void suggestedCommandsSelectTheSameStack() throws Exception {
     Path checkout = checkout("built");
     takeBuilt(checkout);

@@ -12,7 +12,7 @@ import picocli.CommandLine.Help.Ansi.Style;
 /** Prints messages: colors on a terminal, plain text elsewhere. */
 public final class Terminal {
 
-  /** How messages call the command; in a release it is called otherwise. */
+  /** How messages call the command; the output has the name by which it was started. */
   private static final String COMMAND = "./kabar";
 
   /** The group matches before a subcommand, where a message has no global options of its own. */
