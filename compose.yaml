@@ -77,6 +77,7 @@ services:
       ORDERS_DEFAULT_CURRENCY:
       ORDERS_EMAILS_SHOW_PRIVATE_SUBJECTS:
       ORDERS_SHOP_OUTBOX_MAX_WAIT:
+      ORDERS_SHOP_OUTBOX_POLL_INTERVAL:
       ORDERS_SHOP_OUTBOX_RETENTION:
     depends_on:
       orders-db: {condition: service_healthy}

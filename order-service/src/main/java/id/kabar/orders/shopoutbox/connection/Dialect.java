@@ -28,6 +28,7 @@ enum Dialect {
       Map.of(
           "ApplicationName", "kabar",
           "connectTimeout", "3",
+          "cancelSignalTimeout", "3",
           "loginTimeout", "5",
           "socketTimeout", "10",
           "prepareThreshold", "0", // for PgBouncer
@@ -107,10 +108,13 @@ enum Dialect {
   }
 
   /**
-   * A whole transaction for autocommit mode. MySQL's session keeps the settings of the last one.
+   * A query for autocommit mode. Where PostgreSQL's default is serializable, even a read could make
+   * the shop's transactions fail. MySQL's session keeps the settings of the last transaction.
    */
-  String asTransaction(String query) {
-    return expand(this == POSTGRESQL ? String.join(";", "begin", begin, query, "commit") : query);
+  String standalone(String query, int defaultIsolation) {
+    return this == POSTGRESQL && defaultIsolation == Connection.TRANSACTION_SERIALIZABLE
+        ? "begin isolation level read committed;" + expand(query) + ";commit"
+        : expand(query);
   }
 
   /**

@@ -32,6 +32,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 public final class ShopConnection implements AutoCloseable {
 
   private static final int IDS_PER_STATEMENT = 1000;
+  private static final int DUE_CHECK_SECONDS = 2;
+  private static final String QUERY_CANCELED = "57014";
   private static final Duration TABLE_CHECK_INTERVAL = Duration.ofSeconds(10);
 
   /** Only a new connection notices a changed address, password or certificate. */
@@ -40,16 +42,15 @@ public final class ShopConnection implements AutoCloseable {
   private record Start(long millis, boolean unnumbered) {}
 
   private final Dialect dialect;
-  private final String dueCheck;
   private final Connection connection;
   private final SingleConnectionDataSource source;
   private final NamedParameterJdbcTemplate jdbc;
   private final long openedAt = System.nanoTime();
   private long nextTableCheck = openedAt;
+  private @Nullable String dueCheck;
 
   public ShopConnection(ShopOutboxSettings settings) {
     dialect = Dialect.of(settings.url());
-    dueCheck = dialect.asTransaction(ShopOutboxSql.IS_ANY_DUE);
     connection = HandshakeLimit.of(settings).connect(settings);
     source = new SingleConnectionDataSource(connection, true);
     jdbc =
@@ -83,18 +84,36 @@ public final class ShopConnection implements AutoCloseable {
     }
   }
 
-  /** Needs one round trip, after a first transaction. After a failure, close the connection. */
-  public boolean hasDueRow() {
+  /**
+   * Needs one round trip, after a first transaction, and sets nothing on the session. After a
+   * failure, close the connection.
+   */
+  public boolean mayHaveDueRow() {
     return unchecked(
         () -> {
           connection.setAutoCommit(true);
+          if (dueCheck == null) {
+            dueCheck =
+                dialect.standalone(ShopOutboxSql.IS_ANY_DUE, connection.getTransactionIsolation());
+          }
           try (Statement statement = connection.createStatement()) {
+            if (dialect == Dialect.POSTGRESQL) {
+              // A session that waits for a lock does not notice that its client has disconnected.
+              statement.setQueryTimeout(DUE_CHECK_SECONDS);
+            }
             boolean atQuery = statement.execute(dueCheck);
             while (!atQuery) {
               atQuery = statement.getMoreResults();
             }
             ResultSet first = statement.getResultSet();
             return first.next() && first.getBoolean(1);
+          } catch (SQLException failure) {
+            if (!QUERY_CANCELED.equals(failure.getSQLState())) {
+              throw failure;
+            }
+            connection.setAutoCommit(false);
+            connection.rollback(); // if the query had a transaction
+            return true; // the caller's transaction distinguishes a lock from an outage
           }
         });
   }

@@ -17,6 +17,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param retention How long a done row is kept.
  * @param payloadRetention How long a done row keeps its payload, from which Kabar recovers it after
  *     a restore. It should exceed the interval between backups.
+ * @param pollInterval Pause between two queries for new rows while none is due, from 50ms to 2s. A
+ *     longer one causes less traffic, and delays emails.
  */
 @ConfigurationProperties("orders.shop-outbox")
 public record ShopOutboxSettings(
@@ -25,7 +27,8 @@ public record ShopOutboxSettings(
     @DefaultValue("") String password,
     @DefaultValue("1h") Duration maxWait,
     @DefaultValue("7d") Duration retention,
-    @DefaultValue("2d") Duration payloadRetention) {
+    @DefaultValue("2d") Duration payloadRetention,
+    @DefaultValue("100ms") Duration pollInterval) {
 
   private static final Pattern CREDENTIALS = Pattern.compile("(?i)//[^/?]*@|[?&]password=");
 
@@ -44,6 +47,11 @@ public record ShopOutboxSettings(
     if (maxWait.isNegative() || retention.isNegative()) {
       throw new IllegalArgumentException(
           "orders.shop-outbox.max-wait and orders.shop-outbox.retention must not be negative");
+    }
+    if (pollInterval.compareTo(Duration.ofMillis(50)) < 0
+        || pollInterval.compareTo(Duration.ofSeconds(2)) > 0) {
+      throw new IllegalArgumentException(
+          "orders.shop-outbox.poll-interval must be from 50ms to 2s; write it with its unit, as in 500ms");
     }
   }
 

@@ -8,6 +8,8 @@ import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.reading.ShopOutboxReader.Poll;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +22,8 @@ import org.springframework.stereotype.Component;
 @Component
 class ReaderLoop implements SmartLifecycle {
 
-  private static final Duration IDLE_POLL = Duration.ofMillis(200);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+  private static final Duration WRITE_CHANGES = Duration.ofMillis(1500);
   private static final Duration FULL_POLL = Duration.ofSeconds(10);
   private static final Duration HOUSEKEEPING = Duration.ofMinutes(1);
   private static final Duration SHUTDOWN = Duration.ofSeconds(8);
@@ -31,9 +33,9 @@ class ReaderLoop implements SmartLifecycle {
   private final Housekeeping housekeeping;
   private final RecoveryState recovery;
   private final KabarOutage outage;
-  private final IdleBackoff idle = new IdleBackoff();
   private final Incident reading = new Incident("Reading");
   private long nextHousekeeping = System.nanoTime();
+  private long nextChanges = System.nanoTime();
   private long nextFullPoll = System.nanoTime();
   private volatile CountDownLatch stopped = new CountDownLatch(0);
   private volatile @Nullable Thread thread;
@@ -57,9 +59,9 @@ class ReaderLoop implements SmartLifecycle {
         shop.inTransaction(_ -> shop.sql(ShopOutboxSql.PROBE).update());
         housekeeping.retryErasures(shop); // before an erased person's waiting rows are applied
         while (isRunning()) {
-          Duration pause = idle.lengthen(pollUnlessIdle(shop));
+          Duration pause = pollUnlessIdle(shop);
           reading.end();
-          housekeeping.writeChanges(shop);
+          writeChangesIfDue(shop, pause, System.nanoTime());
           boolean moreToPrune = System.nanoTime() - nextHousekeeping >= 0 && keepHouse(shop);
           pause(moreToPrune ? Duration.ZERO : pause);
         }
@@ -78,17 +80,26 @@ class ReaderLoop implements SmartLifecycle {
    * full poll notices a failover of Kabar's database, or rows that a policy hides.
    */
   Duration pollUnlessIdle(ShopConnection shop) {
-    if (System.nanoTime() - nextFullPoll < 0 && !shop.hasDueRow()) {
+    if (System.nanoTime() - nextFullPoll < 0 && !shop.mayHaveDueRow()) {
       storeNotedReport();
-      return IDLE_POLL;
+      return settings.pollInterval();
     }
     Poll poll = reader.poll(shop);
     nextFullPoll = System.nanoTime() + (poll == Poll.IDLE ? FULL_POLL.toNanos() : 0);
     return switch (poll) {
       case APPLIED -> Duration.ZERO;
-      case IDLE -> IDLE_POLL;
-      case KABAR_UNAVAILABLE -> AFTER_FAILURE;
+      case IDLE -> settings.pollInterval();
+      case BLOCKED, KABAR_UNAVAILABLE ->
+          Collections.max(List.of(AFTER_FAILURE, settings.pollInterval()));
     };
+  }
+
+  /** Writes after a batch, which has no pause, and before a pause that would make them overdue. */
+  void writeChangesIfDue(ShopConnection shop, Duration pause, long nanoTime) {
+    if (pause.isZero() || nanoTime + pause.toNanos() - nextChanges > 0) {
+      housekeeping.writeChanges(shop);
+      nextChanges = nanoTime + WRITE_CHANGES.toNanos();
+    }
   }
 
   /** Returns whether more may have expired; it then runs again after the next poll. */

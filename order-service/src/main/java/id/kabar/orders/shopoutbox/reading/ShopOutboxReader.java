@@ -36,6 +36,8 @@ class ShopOutboxReader {
   enum Poll {
     APPLIED,
     IDLE,
+    /** Rows are due, but other transactions hold them, or they cannot be marked. */
+    BLOCKED,
     KABAR_UNAVAILABLE
   }
 
@@ -97,7 +99,7 @@ class ShopOutboxReader {
           now -> {
             Claim.Batch batch = lock(shop, rows, now);
             if (batch.sequences().isEmpty()) {
-              return Poll.IDLE;
+              return Poll.BLOCKED;
             }
             BatchRun.Applied applied = apply(batch, shop, rows); // commits in Kabar's database
             return mark(applied, rows);

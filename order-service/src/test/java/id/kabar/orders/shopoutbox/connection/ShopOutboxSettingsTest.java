@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 class ShopOutboxSettingsTest {
 
@@ -47,8 +51,27 @@ class ShopOutboxSettingsTest {
     assertThat(settings("").toString()).doesNotContain("secret");
   }
 
+  @ParameterizedTest
+  @CsvSource({"50ms, 50", "2s, 2000", "'', 100"})
+  void pollIntervalIncludesItsLimitsAndHasADefault(String value, long millis) {
+    assertThat(withPollInterval(value).pollInterval()).hasMillis(millis);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"49ms", "2001ms", "0", "1", "-1s", "999999999999d"})
+  void pollIntervalBeyondItsLimitsIsRejected(String value) {
+    assertThatThrownBy(() -> withPollInterval(value))
+        .rootCause()
+        .hasMessageContaining("orders.shop-outbox.poll-interval must be from 50ms to 2s");
+  }
+
+  private static ShopOutboxSettings withPollInterval(String value) {
+    return new Binder(new MapConfigurationPropertySource(Map.of("outbox.poll-interval", value)))
+        .bindOrCreate("outbox", ShopOutboxSettings.class);
+  }
+
   private static ShopOutboxSettings settings(String url) {
     return new ShopOutboxSettings(
-        url, "kabar", "secret", Duration.ZERO, Duration.ZERO, Duration.ZERO);
+        url, "kabar", "secret", Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1));
   }
 }

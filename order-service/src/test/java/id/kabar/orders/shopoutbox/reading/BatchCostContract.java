@@ -2,7 +2,6 @@ package id.kabar.orders.shopoutbox.reading;
 
 import static id.kabar.orders.shopoutbox.reading.ShopOutboxContract.settings;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.api.AttachmentAccess;
 import id.kabar.orders.attachment.GivenAttachments;
@@ -105,27 +104,6 @@ interface BatchCostContract extends ShopOutboxSteps {
         .map(run -> Arrays.asList(run.getArguments()).subList(0, 2))
         .as("the sequences of each batch, and whether its rows are small")
         .containsExactly(List.of(50, false), List.of(10, false), List.of(1, true));
-  }
-
-  @Test
-  default void idlePollIsOneQueryThatFindsNewAndDueRows() {
-    ShopConnection counted = Mockito.spy(connection());
-    insertDone("refund", "A", REFUND);
-    shop().execute("update kabar_outbox set due_ms = due_ms + 3600000");
-
-    await() // a full poll follows every ten seconds
-        .untilAsserted(
-            () -> {
-              Mockito.clearInvocations(counted);
-              reader().pollUnlessIdle(counted);
-              Mockito.verify(counted, Mockito.never()).inTransaction(Mockito.any());
-            });
-
-    insert("payment", "B", PAID);
-    assertThat(reader().pollUnlessIdle(counted)).isZero();
-    assertThat(reader().pollUnlessIdle(counted)).isPositive();
-    shop().execute("update kabar_outbox set due_ms = due_ms - 7200000 where id = 1");
-    assertThat(reader().pollUnlessIdle(counted)).isZero();
   }
 
   @Test

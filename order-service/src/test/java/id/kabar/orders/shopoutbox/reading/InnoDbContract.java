@@ -50,6 +50,17 @@ abstract class InnoDbContract extends LostKeyContract {
   }
 
   @Test
+  void idlePollLeavesNoTransactionAndKeepsTheLockTimeout() {
+    connection.inTransaction(now -> now);
+
+    assertThat(connection.mayHaveDueRow()).isFalse();
+
+    administer("set lock_wait_timeout = 1; lock tables kabar_outbox write");
+    assertThat(connection.sql("select @@lock_wait_timeout").query(Long.class).single())
+        .isEqualTo(5);
+  }
+
+  @Test
   void documentedUrlsEncryptAndFailuresNameTls() {
     String verified = "sslMode=verify-full&serverSslCert=" + certificate.file();
     assertThat(queryAs(kabar, TLS_VERSION)).doesNotContain("TLS");

@@ -14,6 +14,8 @@ import id.kabar.testservers.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -76,18 +78,63 @@ class PostgresShopOutboxIT extends LostKeyContract {
 
   @Test
   void worksThroughPgBouncerAndLeavesNoSettingBehind() {
+    useDefaultIsolation("read committed");
     Database pooled = closing(PgBouncer.start(kabar, "transaction")).database();
     ShopConnection connection = closing(new ShopConnection(settings(pooled)));
     ReadingInstance reader = reader(pooled);
 
     for (int i = 0; i < 8; i++) { // more often than the driver's threshold for prepared statements
       insert("payment", "O" + i, PAID);
+      assertThat(connection.mayHaveDueRow()).isTrue();
       reader.poll(connection);
+      assertThat(connection.mayHaveDueRow()).isFalse();
     }
 
     assertThat(column("status")).containsOnly("done");
-    assertThat(pooled.texts("show enable_seqscan")).containsExactly("on");
+    assertThat(sessions("state || ': ' || query"))
+        .anyMatch(it -> it.startsWith("idle: select due_ms"));
+    assertThat(pooled.texts("select name from pg_settings where source = 'session'"))
+        .as("only what PgBouncer sets for each client, and what each transaction resets")
+        .isSubsetOf(
+            "application_name",
+            "client_encoding",
+            "DateStyle",
+            "TimeZone",
+            "transaction_isolation");
     assertThat(pooled.texts("select name from pg_prepared_statements")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, read committed", "true, read committed", "true, serializable"})
+  void idlePollOfALockedTableLeavesNoWaitingSession(boolean pooled, String isolation)
+      throws SQLException {
+    useDefaultIsolation(isolation);
+    Database database = pooled ? closing(PgBouncer.start(kabar, "transaction")).database() : kabar;
+    ShopConnection own = closing(new ShopConnection(settings(database)));
+    Connection migration = transaction();
+    closing(migration.createStatement()).execute("lock table kabar_outbox");
+
+    assertThat(own.mayHaveDueRow()).as("a full poll follows, and names the fault").isTrue();
+
+    assertThat(sessions("state")).containsOnly("idle");
+    migration.rollback();
+    insert("payment", "A", PAID);
+    assertThat(reader.poll(own)).isTrue();
+  }
+
+  @Test
+  void idlePollDoesNotFailASerializableTransactionOfTheShop() throws SQLException {
+    shop.execute("create table stock as select 1 as items");
+    closing(() -> shop.execute("drop table stock"));
+    Connection payment = transaction();
+    closing(payment.createStatement()).execute("select items from stock");
+    shop.execute("update stock set items = 2");
+
+    assertThat(connection.mayHaveDueRow()).isFalse();
+    insert(payment, "payment", "A", PAID);
+    payment.commit();
+
+    assertThat(connection.mayHaveDueRow()).isTrue();
   }
 
   @Test
@@ -219,6 +266,16 @@ class PostgresShopOutboxIT extends LostKeyContract {
     closing(certificate.trustByDefault());
     assertThat(queryAs(at("localhost", "sslmode=verify-full"), version)).contains("TLS");
     assertTlsFails(at("127.0.0.1", "sslmode=verify-full"));
+  }
+
+  private void useDefaultIsolation(String level) {
+    admin.execute("alter role %s set default_transaction_isolation = '%s'".formatted(ROLE, level));
+    closing(() -> admin.execute("alter role " + ROLE + " reset default_transaction_isolation"));
+  }
+
+  private List<String> sessions(String column) {
+    return admin.texts(
+        "select %s from pg_stat_activity where usename = '%s'".formatted(column, ROLE));
   }
 
   /** For one test: an installed server uses MD5, whose logins are faster. */

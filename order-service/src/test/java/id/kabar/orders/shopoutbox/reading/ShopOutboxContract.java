@@ -50,6 +50,7 @@ public abstract class ShopOutboxContract
     implements ApplyingContract,
         WaitingContract,
         BatchCostContract,
+        IdleContract,
         CorrectionContract,
         OutcomeContract,
         RecoveryContract,
@@ -139,7 +140,8 @@ public abstract class ShopOutboxContract
         database.password(),
         MAX_WAIT,
         Duration.ofDays(7),
-        payloadRetention);
+        payloadRetention,
+        POLL_INTERVAL);
   }
 
   /** Kabar's role, with another name of this machine and other parameters in its URL. */

@@ -43,6 +43,7 @@ interface ShopOutboxSteps {
   String ORDER_EMAIL = "{\"kind\": \"notice\", \"key\": \"#\", \"orderNumber\": \"#\"}";
   String STANDALONE_EMAIL = "{\"kind\": \"notice\", \"key\": \"#\", \"to\": \"stock@example.com\"}";
   Duration MAX_WAIT = Duration.ofHours(1);
+  Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   String script();
 

@@ -192,7 +192,6 @@ public final class ShopOutbox implements Workload {
       throws SQLException, IOException, InterruptedException {
     Thread.sleep(Duration.ofSeconds(1)); // the first polls of a swapped table are planned again
     StatementCounts statements = StatementCounts.fromNow(shop.postgres());
-    // An idle reader polls only every 1.5 seconds.
     Thread.sleep(Math.max(bench.steady().toMillis() / 2, 2_000));
     Sample sample = statements.perPoll(ShopOutboxTable.READER);
     statements.writeProfile(shop.folder().resolve(profile + ".csv"));
