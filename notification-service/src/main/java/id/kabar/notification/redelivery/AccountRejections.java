@@ -26,6 +26,9 @@ class AccountRejections {
   private static final String RECENT_REJECTIONS =
       SqlFile.read(AccountRejections.class, "recent-rejections.sql");
 
+  private static final String IS_ANY_SHARED =
+      "select (max(shared_at) > now() - cast(? as interval)) is true from failed_call";
+
   record Rejection(long id, String detail, boolean shared) {}
 
   private final JdbcClient jdbc;
@@ -53,7 +56,7 @@ class AccountRejections {
   @Scheduled(fixedDelayString = "${notification.redrive.poll-interval:2s}")
   void requeue() {
     SendingStatus status = sending.status();
-    if (!settings.enabled()) {
+    if (!settings.enabled() || (status.rejection() == null && !isAnyRefusalShared())) {
       return;
     }
     List<Long> ids =
@@ -80,5 +83,12 @@ class AccountRejections {
       int requeued = queue.replay(ids, request, ReplayKind.REDRIVE, job, false);
       log.info("Requeued {} dead letters whose rejection other recipients got too", requeued);
     }
+  }
+
+  private boolean isAnyRefusalShared() {
+    return jdbc.sql(IS_ANY_SHARED)
+        .param(FailedCalls.RETRY_PERIOD.toString())
+        .query(Boolean.class)
+        .single();
   }
 }

@@ -12,8 +12,6 @@ left join failed_call f on f.event_id = d.event_id and f.signature is not null
 where state = 'OPEN' and (cause = 'REJECTED' or cause = 'CREDENTIALS_REFUSED' and f.shared_at is not null)
   and d.event_id is not null and refusal is null
   and last_failed_at > now() - cast(:period as interval)
-  and (cast(:rejection as text) is not null -- usually neither holds, and no dead letter is read
-       or (select max(shared_at) from failed_call) > now() - cast(:period as interval))
   and case when f.shared_at is null then redrives = 0 and cast(:rejection as text) is not null else redrives < :maxRedrives end
 order by last_failed_at desc
 limit 100
