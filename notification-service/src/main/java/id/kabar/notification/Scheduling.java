@@ -21,7 +21,8 @@ class Scheduling {
 
   /**
    * Gives every task a thread. With virtual threads, Spring Boot's own scheduler runs all
-   * fixed-delay tasks on one, so a task that waits for Kafka would delay the others.
+   * fixed-delay tasks on one, so a task that waits for Kafka would delay the others. These are
+   * platform threads, because waking virtual ones costs an idle service more CPU time.
    */
   @Bean
   @Primary // a plugin may declare its own
@@ -30,7 +31,7 @@ class Scheduling {
         .poolSize(64) // more than there are tasks, including those of plugins
         .additionalCustomizers(
             scheduler -> {
-              scheduler.setVirtualThreads(true);
+              scheduler.setDaemon(true);
               scheduler.setContinueExistingPeriodicTasksAfterShutdownPolicy(true);
             })
         .build();
