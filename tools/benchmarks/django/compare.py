@@ -8,7 +8,7 @@ import sys
 import tempfile
 import time
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from importlib import import_module
 from pathlib import Path
@@ -21,13 +21,12 @@ from mail_server import MailServer
 HERE = Path(__file__).resolve().parent
 KABAR = "kabar_mail.EmailBackend"
 DJANGO_MAILER = "mailer.backend.DbBackend"
-BACKLOG = 1000
+BACKLOG = int(os.environ.get("BACKLOG", "1000"))
 
 # Kabar writes each email's outcome to its row a few seconds later, which must not slow the other variant.
 REST_SECONDS = 6
 
-# After a minute without a row, the pause between Kabar's polls has grown to its maximum of 1.5 seconds.
-IDLE_SECONDS = 70
+IDLE_SECONDS = 62
 
 ITEMS = [(f"Café blend no. {number}", f"{number * 37 % 90 + 5}.50 €") for number in range(250)]
 TEXT = "".join(f"{name}: {price}\n" for name, price in ITEMS[:40])
@@ -38,22 +37,23 @@ HTML = "".join(
 
 
 @contextmanager
-def local_stack(server: MailServer) -> Iterator[None]:
-    command = HERE.parents[2] / "kabar"
+def local_stack(server: MailServer, command: Path = HERE.parents[2] / "kabar") -> Iterator[Path]:
     with tempfile.TemporaryDirectory() as folder:
         os.environ.setdefault("KABAR_PORT_OFFSET", "2000")
         os.environ.update(
             KABAR_DATA=folder,
+            LOGGING_LEVEL_KABAR_STORY="info",  # as in production
             EMAIL_PROVIDER="smtp",
             EMAIL_FROM="orders@shop.example",
             SPRING_MAIL_HOST="127.0.0.1",
             SPRING_MAIL_PORT=str(server.port),
         )
+        environment = os.environ.copy()
         try:
-            subprocess.run([command, "up", "-d"], stdout=sys.stderr, check=True)
-            yield
+            subprocess.run([command, "up", "-d"], env=environment, stdout=sys.stderr, check=True)
+            yield Path(folder)
         finally:
-            subprocess.run([command, "down", "--wipe"], stdout=sys.stderr, check=True)
+            subprocess.run([command, "down", "--wipe"], env=environment, stdout=sys.stderr, check=True)
 
 
 @contextmanager
@@ -94,12 +94,16 @@ def latency_millis(server: MailServer, backend: str) -> float:
 
 def idle_latency_millis(server: MailServer, backend: str) -> float:
     # django-mailer's turn follows Kabar's, so its worker has been idle for at least as long.
-    time.sleep(IDLE_SECONDS + random.uniform(0, 1.5) if backend == KABAR else 0)
+    time.sleep(IDLE_SECONDS if backend == KABAR else 0)
     return latency_millis(server, backend)
 
 
 def print_row(title: str, server: MailServer, measure: Callable[[MailServer, str], float], rounds: int) -> None:
     pairs = [(measure(server, KABAR), measure(server, DJANGO_MAILER)) for _ in range(rounds)]
+    print_pairs(title, pairs)
+
+
+def print_pairs(title: str, pairs: Sequence[Sequence[float]]) -> None:
     cells = [f"{statistics.median(it):.0f} [{min(it):.0f}-{max(it):.0f}]" for it in zip(*pairs, strict=True)]
     ratio = statistics.median(kabar / other for kabar, other in pairs)
     print(f"| {title} | {' | '.join(cells)} | {ratio:.2f} |", flush=True)
