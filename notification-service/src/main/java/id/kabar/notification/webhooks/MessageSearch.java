@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -43,15 +44,15 @@ class MessageSearch {
     this.clock = clock;
   }
 
-  /**
-   * A fixed rate gives each run its own virtual thread. With a fixed delay, a slow provider would
-   * hold up the service's other scheduled tasks.
-   */
+  /** Searches on a virtual thread, because only there does a call's deadline close its socket. */
   @Scheduled(fixedRate = 5_000)
   void searchDue() {
-    if (providers.isEmpty()) {
-      return;
+    if (!providers.isEmpty()) {
+      CompletableFuture.runAsync(this::searchBatch, Thread::startVirtualThread).join();
     }
+  }
+
+  private void searchBatch() {
     try {
       List<UUID> events = claim(BATCH_SIZE);
       providers.forEach(provider -> search(provider, events));
