@@ -101,7 +101,9 @@ public record Diagnosis(
     Integer status = report.status();
     return status != null
         && mayConcernSender()
-        && !FailureClassifier.LOGIN_REPLIES.contains(status)
+        // Postal rejects the From header with 530, after it has accepted the login.
+        && (report.stage() == Stage.END_OF_DATA
+            || !FailureClassifier.LOGIN_REPLIES.contains(status))
         && !reply.names(Meaning.SESSION, Meaning.SUSPENDED_ACCOUNT)
         && (report.stage() == Stage.SENDER
             || (!concernsConnection() && reply.names(Meaning.NAMES_SENDER)));

@@ -49,6 +49,9 @@ class FailureClassifierTest {
     "END_OF_DATA, 554, From address is not verified, true",
     "HTTP_REQUEST, 400, Illegal address, true",
     "END_OF_DATA, 451, Illegal address, false",
+    "END_OF_DATA, 530, From/Sender name is not valid, true",
+    "END_OF_DATA, 530, Authentication required, false",
+    "END_OF_DATA, 530, Authentication required for this sender, false",
     "END_OF_DATA, 554, Spam, false",
     "RECIPIENT, 554, Sender address rejected, false"
   })
