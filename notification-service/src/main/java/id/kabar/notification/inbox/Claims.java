@@ -92,6 +92,12 @@ public class Claims {
   /** By lane, whether a secret email is next: this instance did not claim one last. */
   private final Map<Lane, Boolean> secretsTurn = new ConcurrentHashMap<>();
 
+  /**
+   * The same for timed probes alone. Other claims could otherwise give each one to a secret email
+   * that always fails.
+   */
+  private final Map<Lane, Boolean> secretsTurnToProbe = new ConcurrentHashMap<>();
+
   Claims(
       QueueStatements statements,
       Results results,
@@ -137,8 +143,8 @@ public class Claims {
   }
 
   /**
-   * Claims an email that tests whether the provider has recovered: an untried one if possible,
-   * otherwise the one that failed longest ago.
+   * Claims an email that tests whether the provider has recovered, a secret one and another in
+   * turn: an untried one if possible, otherwise the one that failed longest ago.
    */
   public List<ClaimedEmail> claimProbe(ClaimRequest request) {
     return claimDue(request, Mode.PROBE, null, ANY_TIME);
@@ -211,11 +217,12 @@ public class Claims {
     Map<String, Object> parameters = parameters(request, token, mode, fallback, dueFrom);
     long now = System.nanoTime();
     List<ClaimedEmail> claimed = new ArrayList<>();
+    Map<Lane, Boolean> turns = mode == Mode.PROBE ? secretsTurnToProbe : secretsTurn;
     int window = mode.isProbe() ? PROBE_CANDIDATES : request.limit();
     for (int run = 0; run < MAX_STATEMENTS && claimed.size() < request.limit(); run++) {
       parameters.put("limit", request.limit() - claimed.size());
       parameters.put("window", window);
-      parameters.put("secretsTurn", secretsTurn.getOrDefault(request.lane(), true));
+      parameters.put("secretsTurn", turns.getOrDefault(request.lane(), true));
       List<Inspected> rows =
           statements.query(
               CLAIM,
@@ -232,7 +239,7 @@ public class Claims {
               });
       rows.stream()
           .filter(row -> row.email() != null)
-          .forEach(row -> secretsTurn.put(request.lane(), !row.secret()));
+          .forEach(row -> turns.put(request.lane(), !row.secret()));
       claimed.addAll(sendable(rows));
       if (rows.stream().anyMatch(row -> row.status().equals("EXPIRED"))) {
         expired.closeBatch(); // at once, because later emails of their orders wait

@@ -104,6 +104,52 @@ class SecretTurnsIT {
     assertThat(probes).hasToString("SrS");
   }
 
+  @Test
+  void timedProbesAlternateAlsoAmongEmailsThatHaveFailed() {
+    givenAFailedSecretBehindFailedReceipts();
+
+    assertThat(failedProbe() + failedProbe() + failedProbe() + failedProbe()).isEqualTo("SrSr");
+  }
+
+  @Test
+  void untriedProbeTakesNoFailedSecretAndLeavesTheTimedTurn() {
+    givenAFailedSecretBehindFailedReceipts();
+    assertThat(failedProbe()).isEqualTo("S");
+
+    for (int probe = 0; probe < 2; probe++) {
+      store.enqueue(receipt());
+      store.run("update inbox set due_at = now(); update provider set untried_probe_at = now()");
+      assertThat(letters(store.claims.claimUntriedProbe(upTo(1)))).isEqualTo("r");
+    }
+
+    assertThat(failedProbe()).isEqualTo("r");
+  }
+
+  @Test
+  void outageSpreadsUnknownOutcomesOverAllEmails() {
+    givenAFailedSecretBehindFailedReceipts();
+    store.run("update processed_event set unknown_since = now(), unknown_provider = 'smtp'");
+    assertThat(failedProbe() + failedProbe()).isEqualTo("rr");
+
+    store.run("update provider set quota = true");
+    assertThat(failedProbe()).isEqualTo("S");
+  }
+
+  private void givenAFailedSecretBehindFailedReceipts() {
+    store.run("update provider set quota = false, refusal = null");
+    store.enqueue(receipts(40));
+    store.claims.claim(upTo(40)).forEach(each -> store.retry(each, Cause.PROVIDER_UNAVAILABLE));
+    enqueueSecrets(1);
+    store.retry(store.claims.claim(upTo(1)).getFirst(), Cause.PROVIDER_UNAVAILABLE);
+  }
+
+  private String failedProbe() {
+    store.run("update provider set shut_until = now() - interval '1 s'");
+    List<ClaimedEmail> probe = store.claims.claimProbe(upTo(1));
+    store.retry(probe.getFirst(), Cause.PROVIDER_UNAVAILABLE);
+    return letters(probe);
+  }
+
   private static NewEmail[] receipts(int count) {
     return Stream.generate(GivenStore::receipt).limit(count).toArray(NewEmail[]::new);
   }
