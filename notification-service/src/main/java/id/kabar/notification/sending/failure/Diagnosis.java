@@ -86,6 +86,11 @@ public record Diagnosis(
     };
   }
 
+  /** A spam filter may also name the sender's reputation, whose row comes first. */
+  boolean rejectsContent() {
+    return reply.blames(Meaning.Blame.MESSAGE) || (sawMessage() && reply.names(Meaning.CONTENT));
+  }
+
   boolean rejectsBrand() {
     return brandSender && rejectsSender();
   }

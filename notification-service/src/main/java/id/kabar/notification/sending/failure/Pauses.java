@@ -36,6 +36,19 @@ public final class Pauses {
     return capped(pause);
   }
 
+  /**
+   * As {@link #after}, for a provider that untried emails probe in the meantime. Resubmitting spam
+   * endangers the account, so the pause after rejected content doubles.
+   */
+  public Duration untilTimedProbe(Failure failure, @Nullable Duration failingFor) {
+    Duration pause = after(failure, failingFor);
+    boolean content =
+        failure.kind() == FailureKind.ACCOUNT
+            && failure.isInDoubt()
+            && failure.diagnosis().rejectsContent();
+    return content && failingFor != null ? capped(Durations.max(pause, failingFor)) : pause;
+  }
+
   /** No pause is longer than five minutes, whatever the provider requests. */
   public static Duration capped(Duration pause) {
     return Durations.min(pause, MAX);

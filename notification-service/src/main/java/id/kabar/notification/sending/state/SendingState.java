@@ -122,7 +122,7 @@ public class SendingState extends ProviderState {
     Failure failure =
         detector.onFailure(
             call, diagnosis, mark, before.isRefusedWith(diagnosis.report().masked()));
-    Duration pause = pauses.after(failure, before.outage());
+    Duration pause = pauses.untilTimedProbe(failure, before.outage());
     if (suspends(failure, call, before)) {
       share(() -> table.suspend(pause, failure));
       return failure;

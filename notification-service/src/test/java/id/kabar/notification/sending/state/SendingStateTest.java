@@ -4,6 +4,7 @@ import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
@@ -12,6 +13,7 @@ import static org.mockito.Mockito.when;
 
 import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.FailureReport;
+import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.GivenEmails;
 import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.settings.GivenSettings;
@@ -118,17 +120,47 @@ class SendingStateTest {
     assertThat(output).contains("suspended by its circuit breaker");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "END_OF_DATA, Rejected as spam,                PT5S, PT1M",
+    "END_OF_DATA, Rejected as spam,                PT2M, PT2M",
+    "END_OF_DATA, Rejected as spam,                PT8H, PT5M",
+    "END_OF_DATA, Spam from a host on a blocklist, PT8H, PT5M",
+    "END_OF_DATA, Enough for now,                  PT8H, PT1M",
+    "CONNECT,     No spam here,                    PT8H, PT1M"
+  })
+  void probesRarelyWithRejectedContent(
+      Stage stage, String text, Duration failingFor, Duration pause) {
+    FailureReport report = FailureReport.smtp(stage, 554, text);
+    SendingState sending =
+        suspended("60s", SuspensionReason.REFUSED, false, report.masked(), failingFor);
+
+    sending.onFailure(probe(), diagnosis(report), new RefusalMark.Repeated(failingFor));
+
+    verify(table).suspend(eq(pause), any());
+  }
+
+  private static Call probe() {
+    return Call.start(UUID.randomUUID(), "a@example.com", true, false);
+  }
+
   private SendingState suspended(String hold, SuspensionReason reason, boolean quota) {
+    String refusal = reason == SuspensionReason.REFUSED ? "HTTP 403" : null;
+    return suspended(hold, reason, quota, refusal, Duration.ofDays(365));
+  }
+
+  private SendingState suspended(
+      String hold, SuspensionReason reason, boolean quota, String refusal, Duration failingFor) {
     when(table.read())
         .thenReturn(
             new SendingStatus(
                 SendingMode.SUSPENDED,
                 reason,
                 null,
-                reason == SuspensionReason.REFUSED ? "HTTP 403" : null,
+                refusal,
                 quota,
                 null,
-                Duration.ofDays(365),
+                failingFor,
                 ManualControl.AUTOMATIC,
                 null,
                 null,
