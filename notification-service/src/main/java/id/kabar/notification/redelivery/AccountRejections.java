@@ -2,11 +2,15 @@ package id.kabar.notification.redelivery;
 
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.sending.failure.Signature;
+import id.kabar.notification.sending.failure.SuspendingReply;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.support.database.SqlFile;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -29,7 +33,12 @@ class AccountRejections {
   private static final String IS_ANY_SHARED =
       "select (max(shared_at) > now() - cast(? as interval)) is true from failed_call";
 
-  record Rejection(long id, String detail, boolean shared) {}
+  record Rejection(long id, String detail, @Nullable Integer signature, boolean shared) {
+
+    boolean got(SuspendingReply reply) {
+      return reply.isSameAs(signature == null ? null : new Signature(signature), detail);
+    }
+  }
 
   private final JdbcClient jdbc;
   private final DeadLetterRules rules;
@@ -59,6 +68,7 @@ class AccountRejections {
     if (!settings.enabled() || (status.rejection() == null && !isAnyRefusalShared())) {
       return;
     }
+    Optional<SuspendingReply> suspending = sending.suspendingReply(status);
     List<Long> ids =
         jdbc
             .sql(RECENT_REJECTIONS)
@@ -69,7 +79,7 @@ class AccountRejections {
             .list()
             .reversed()
             .stream()
-            .filter(each -> each.shared() || status.isRefusedWith(each.detail()))
+            .filter(each -> each.shared() || suspending.filter(each::got).isPresent())
             .map(Rejection::id)
             .toList();
     if (!ids.isEmpty()) {

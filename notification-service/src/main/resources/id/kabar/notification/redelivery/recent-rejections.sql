@@ -1,11 +1,6 @@
 -- The dead letters that may belong to a series of equal replies. Unless it is marked as shared, a dead letter is returned
 -- only once and only during a suspension: the rejection may be its own after all.
-with suspending as materialized ( -- the details of private messages differ, but not their signatures
-    select signature
-    from (select * from failed_call order by at desc limit 100) f
-    where (select last_failure from processed_event where event_id = f.event_id) = cast(:rejection as text)
-)
-select id, detail, (f.shared_at is not null or f.signature in (select signature from suspending)) is true as shared
+select id, detail, f.signature, f.shared_at is not null as shared
 from dead_letter_status(
     :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json)) d
 left join failed_call f on f.event_id = d.event_id and f.signature is not null

@@ -108,15 +108,11 @@ public final class FailureDetector {
   /** Whether a rejection concerns the account, because several recipients in a row have got it. */
   private boolean isCommon(Evidence failed) {
     if (failed.mark() instanceof RefusalMark.Repeated) { // a retry only continues a suspension
-      return failed.call().probe() && (failed.suspendedForIt() || isSeries(failed));
+      return failed.call().probe() && failed.suspendedForIt();
     }
     return !failed.isIsolated()
         && failed.diagnosis().isUnexplained()
         && (extendsSeries(failed) || failed.suspendedForIt());
-  }
-
-  private boolean isSeries(Evidence failed) {
-    return rejected.areSeveral() && failed.diagnosis().signature().equals(rejection);
   }
 
   /**

@@ -18,7 +18,7 @@ final class Witnesses {
     return areSeveral();
   }
 
-  boolean areSeveral() {
+  private boolean areSeveral() {
     return recipients.size() >= SEVERAL;
   }
 

@@ -7,12 +7,15 @@ import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.FailureDetector;
 import id.kabar.notification.sending.failure.Pauses;
+import id.kabar.notification.sending.failure.Signature;
+import id.kabar.notification.sending.failure.SuspendingReply;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.DatabaseErrors;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -119,9 +122,7 @@ public class SendingState extends ProviderState {
   @Override
   public Failure onFailure(Call call, Diagnosis diagnosis, RefusalMark mark) {
     SendingStatus before = status;
-    Failure failure =
-        detector.onFailure(
-            call, diagnosis, mark, before.isRefusedWith(diagnosis.report().masked()));
+    Failure failure = detector.onFailure(call, diagnosis, mark, isSuspendedFor(diagnosis, before));
     Duration pause = pauses.untilTimedProbe(failure, before.outage());
     if (suspends(failure, call, before)) {
       share(() -> table.suspend(pause, failure));
@@ -135,6 +136,23 @@ public class SendingState extends ProviderState {
       share(endsOutage(failure, before) ? () -> table.resume(true) : table::releaseProbe);
     }
     return failure;
+  }
+
+  /** Empty unless sending is suspended for an account or quota failure. */
+  public Optional<SuspendingReply> suspendingReply(SendingStatus state) {
+    return Optional.ofNullable(state.rejection())
+        .map(text -> new SuspendingReply(table.signaturesOf(text), Signature.of(text)));
+  }
+
+  private boolean isSuspendedFor(Diagnosis diagnosis, SendingStatus before) {
+    try {
+      return suspendingReply(before)
+          .filter(reply -> reply.isSameAs(diagnosis.signature(), diagnosis.report().masked()))
+          .isPresent();
+    } catch (DataAccessException e) {
+      log.warn("Failed to read the reply that suspended sending: {}", DatabaseErrors.describe(e));
+      return true; // in doubt, the email is retried
+    }
   }
 
   private static boolean suspends(Failure failure, Call call, SendingStatus before) {

@@ -2,7 +2,6 @@ package id.kabar.notification.sending.state;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import id.kabar.notification.sending.failure.Signature;
 import id.kabar.operators.Reasons;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,12 +51,6 @@ public record SendingStatus(
 
   public boolean forced() {
     return manual == ManualControl.FORCED;
-  }
-
-  /** Whether a failed attempt's detail is the rejection for which sending is suspended. */
-  public boolean isRefusedWith(String detail) {
-    String rejection = rejection();
-    return rejection != null && Signature.of(rejection).equals(Signature.of(detail));
   }
 
   /** The account or quota failure for which sending is suspended, if any. */

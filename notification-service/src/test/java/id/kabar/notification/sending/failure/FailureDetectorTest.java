@@ -293,8 +293,6 @@ class FailureDetectorTest {
 
     assertThat(last.kind()).isEqualTo(FailureKind.QUOTA);
     assertThat(last.detail()).doesNotContain("Your", "quota");
-    assertThat(retry(1, true, limit, last.detail()).affectsAll()).isTrue();
-    assertThat(retry(2, true, rejection(2), last.detail()).affectsAll()).isFalse();
   }
 
   @Test
@@ -335,10 +333,11 @@ class FailureDetectorTest {
   }
 
   @Test
-  void seriesOfMoreThanThreeRecipientsStillContinuesItsSuspension() {
+  void instanceThatSawTheSeriesJudgesAProbeLikeAnyOther() {
     IntStream.range(0, 5).forEach(this::reject);
 
-    assertThat(retry(0, true, rejection(0), "masked").affectsAll()).isTrue();
+    assertThat(retry(0, true, rejection(0), rejection(4).masked()).affectsAll()).isTrue();
+    assertThat(retry(0, true, rejection(0), "a wrong password").affectsAll()).isFalse();
   }
 
   @Test

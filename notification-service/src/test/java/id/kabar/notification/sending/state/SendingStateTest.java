@@ -16,12 +16,14 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.GivenEmails;
 import id.kabar.notification.sending.failure.Call;
+import id.kabar.notification.sending.failure.Signature;
 import id.kabar.notification.settings.GivenSettings;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.QueryTimeoutException;
 
 class SendingStateTest {
 
@@ -138,6 +141,35 @@ class SendingStateTest {
     sending.onFailure(probe(), diagnosis(report), new RefusalMark.Repeated(failingFor));
 
     verify(table).suspend(eq(pause), any());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Your parcels, true", "Another reply, false"})
+  void privateProbeContinuesASuspensionWithTheSameUnmaskedReply(String text, boolean continues) {
+    FailureReport limit = FailureReport.smtp(Stage.END_OF_DATA, 550, "Your parcels");
+    String refusal = limit.withText("*** parcels").masked();
+    when(table.signaturesOf(refusal)).thenReturn(Set.of(Signature.of(limit.masked())));
+    Duration age = Duration.ofMinutes(1);
+
+    var failure =
+        suspended("60s", SuspensionReason.REFUSED, false, refusal, age)
+            .onFailure(
+                probe(),
+                diagnosis(limit.withText(text)).storedAs("*** ***"),
+                new RefusalMark.Repeated(age));
+
+    assertThat(failure.affectsAll()).isEqualTo(continues);
+  }
+
+  @Test
+  void rejectedProbeKeepsWaitingIfTheDatabaseFails() {
+    when(table.signaturesOf(any())).thenThrow(new QueryTimeoutException("timed out"));
+
+    var failure =
+        suspended("60s", SuspensionReason.REFUSED, false)
+            .onFailure(probe(), diagnosis(FailureReport.http(422, null, "No")), RefusalMark.NONE);
+
+    assertThat(failure.affectsAll()).isTrue();
   }
 
   private static Call probe() {
