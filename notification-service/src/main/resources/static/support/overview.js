@@ -4,12 +4,14 @@ import { latestFlow } from '../flow.js';
 import { isSupport } from '../session.js';
 import { loadBalance, showWarnings } from './balance.js';
 import { showChart } from './chart.js';
+import { showRefused } from './refused.js';
 import { markStages, showCount, showWaiting } from './stages.js';
 
 /**
  * @typedef {object} Provider
  * @property {string | null} reason
  * @property {string | null} lastFailure
+ * @property {number} [refused]
  * @property {{name: string, active: boolean} | null} fallback
  * @property {{emails: number, oldestMillis: number}} pending
  */
@@ -41,7 +43,8 @@ function showArrivals(report) {
 }
 
 /** @param {Provider} provider */
-function showInbox({ reason, lastFailure, fallback, pending }) {
+function showInbox({ reason, lastFailure, fallback, pending, refused }) {
+  showRefused(refused);
   showWaiting('inbox', pending.emails, pending.oldestMillis);
   paused = reason === 'MANUAL';
   showDelay();

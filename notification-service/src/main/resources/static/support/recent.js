@@ -3,6 +3,7 @@ import { byId, messageOf, typedById } from '../dom.js';
 import { plural } from '../format.js';
 import { refresh } from '../live.js';
 import { dayName, showDays } from './days.js';
+import { showRefused } from './refused.js';
 import { rejectedReport } from './report.js';
 import { NO_FILTER, goToList, listUrl } from './route.js';
 import { showRows, updateRows } from './rows.js';
@@ -65,6 +66,7 @@ export function openRecent(wanted) {
  * @returns {Record<string, string>}
  */
 function stateParameters() {
+  if (filter.state === 'REFUSED') return { refused: 'true', attention: filter.attention && 'true' };
   if (filter.attention || filter.state === 'DEAD_LETTER') return { state: filter.state, attention: 'true' };
   return filter.state === 'WAITING' ? { nextActor: 'KABAR' } : { state: filter.state };
 }
@@ -156,8 +158,9 @@ export async function loadRecent(get, background) {
 
 /** @param {Get} get */
 export async function loadAttentionCount(get) {
-  /** @type {{ emails: number, rejectedReports: number | null }} */
-  const { emails, rejectedReports } = await get('/emails/attention');
+  /** @type {{ emails: number, rejectedReports: number | null, refused?: number }} */
+  const { emails, rejectedReports, refused } = await get('/emails/attention');
+  showRefused(refused);
   const count = emails + (rejectedReports ?? 0);
   byId('attention-count').textContent = count > 0 ? ` (${count.toLocaleString()})` : '';
 }

@@ -55,6 +55,7 @@ class Alerts {
         "check the alerts about sending",
         () -> sending.observe().conditions().forEach(this::record));
     run("check the alerts about emails", () -> failures.ofEmails().forEach(this::record));
+    run("count the refused emails", incidents::mentionRefusedEmails);
     run("check the last backup", () -> record(backup.observe()));
   }
 

@@ -2,6 +2,8 @@ package id.kabar.notification.alerts;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.inbox.RefusedEmails;
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,8 +21,9 @@ class Incidents {
   /** Longer than a post can take. */
   private static final Duration CLAIM_LIFETIME = Duration.ofMinutes(1);
 
-  /** The row of the daily count, which is never an open incident. */
+  // The rows of the daily counts, which are never open incidents.
   private static final String WRONG_ADDRESSES = "WRONG_ADDRESSES";
+  private static final String REFUSED_EMAILS = "REFUSED_EMAILS";
 
   private static final String LOCK = SqlFile.read(Incidents.class, "lock-incident.sql");
   private static final String SAVE = SqlFile.read(Incidents.class, "save-incident.sql");
@@ -49,11 +52,17 @@ class Incidents {
   private final JdbcClient jdbc;
   private final TransactionTemplate transaction;
   private final Messages messages;
+  private final FailedCalls failedCalls;
 
-  Incidents(JdbcClient jdbc, TransactionTemplate transaction, Messages messages) {
+  Incidents(
+      JdbcClient jdbc,
+      TransactionTemplate transaction,
+      Messages messages,
+      FailedCalls failedCalls) {
     this.jdbc = jdbc;
     this.transaction = transaction;
     this.messages = messages;
+    this.failedCalls = failedCalls;
   }
 
   /** Stores a change and its message together, so that exactly one instance creates the message. */
@@ -67,7 +76,8 @@ class Incidents {
                   .observe(observation.holds(), row.now());
           if (incident.isDueToChange(alert.delay())) {
             Instant since = requireNonNull(incident.differsSince());
-            save(alert.name(), incident.change(), messages.about(observation, since));
+            long refused = failedCalls.refused().count();
+            save(alert.name(), incident.change(), messages.about(observation, since, refused));
           } else if (incident.continues() && !row.wasAnnouncedWithinADay()) {
             save(alert.name(), incident, messages.reminder(observation));
           } else {
@@ -76,17 +86,26 @@ class Incidents {
         });
   }
 
-  /** Stores a message with their count at most once a day, if one has failed since the last. */
   void mention(WrongAddresses wrong) {
-    if (wrong.open() == 0) {
-      return;
+    if (wrong.open() > 0) {
+      mention(WRONG_ADDRESSES, wrong.latestAt(), messages.about(wrong));
     }
+  }
+
+  void mentionRefusedEmails() {
+    RefusedEmails refused = failedCalls.refused();
+    if (refused.count() > 0) {
+      mention(REFUSED_EMAILS, refused.latestAt(), messages.about(refused));
+    }
+  }
+
+  /** Stores a message with a count at most once a day, if an email has failed since the last. */
+  private void mention(String name, Instant latestFailure, String message) {
     transaction.executeWithoutResult(
         _ -> {
-          Row row = lock(WRONG_ADDRESSES);
-          if (!row.wasAnnouncedWithinADay() && wrong.latestAt().isAfter(row.announcedAt())) {
-            save(
-                WRONG_ADDRESSES, new Incident(false, null, row.now(), true), messages.about(wrong));
+          Row row = lock(name);
+          if (!row.wasAnnouncedWithinADay() && latestFailure.isAfter(row.announcedAt())) {
+            save(name, new Incident(false, null, row.now(), true), message);
           }
         });
   }

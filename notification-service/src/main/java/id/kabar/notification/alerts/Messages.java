@@ -1,6 +1,7 @@
 package id.kabar.notification.alerts;
 
 import id.kabar.notification.content.templates.Links;
+import id.kabar.notification.inbox.RefusedEmails;
 import id.kabar.notification.settings.EmailSettings;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -15,6 +16,10 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class Messages {
+
+  private static final String REFUSED_ADVICE =
+      "The mail server may limit the shop's emails, or addresses may be wrong. Correct those that are.";
+  private static final String REFUSED_PAGE = "#/?state=REFUSED";
 
   private final DateTimeFormatter times;
   private final String sender;
@@ -34,12 +39,26 @@ class Messages {
   }
 
   /** Has the time of the change, because a retry may post the message much later. */
-  String about(Observation observation, Instant since) {
+  String about(Observation observation, Instant since, long refused) {
     Alert alert = observation.alert();
     String time = since(since);
-    return observation.holds()
-        ? problem("Problem: " + effect(observation) + time, observation)
-        : message("Resolved: " + alert.resolution() + time, "No action is needed.", alert.page());
+    if (observation.holds()) {
+      return problem("Problem: " + effect(observation) + time, observation);
+    }
+    String headline = "Resolved: " + alert.resolution() + time;
+    return refused == 0
+        ? message(headline, "No action is needed.", alert.page())
+        : message(headline, refused(refused) + "\n" + REFUSED_ADVICE, REFUSED_PAGE);
+  }
+
+  String about(RefusedEmails emails) {
+    return message("Notice: " + refused(emails.count()), REFUSED_ADVICE, REFUSED_PAGE);
+  }
+
+  private static String refused(long count) {
+    return count == 1
+        ? "1 email was refused and is being retried."
+        : count + " emails were refused and are being retried.";
   }
 
   String about(WrongAddresses wrong) {

@@ -44,6 +44,7 @@ public class FailedCalls {
   private static final String MARK_SHARED = SqlFile.read(FailedCalls.class, "mark-shared.sql");
   private static final String SHARED_FOR = SqlFile.read(FailedCalls.class, "shared-for.sql");
   private static final String IN_A_ROW = SqlFile.read(FailedCalls.class, "failures-in-a-row.sql");
+  private static final String REFUSED = SqlFile.read(FailedCalls.class, "count-refused.sql");
   private static final String CORRECTED = SqlFile.read(FailedCalls.class, "retry-corrected.sql");
   private static final String STOP = SqlFile.read(FailedCalls.class, "stop-retries.sql");
 
@@ -95,6 +96,12 @@ public class FailedCalls {
     Map<String, ?> parameters = Map.of("time", time.toString(), "several", SEVERAL);
     return statements.query(IN_A_ROW, parameters, new DataClassRowMapper<>(Overdue.class)).stream()
         .findFirst();
+  }
+
+  public RefusedEmails refused() {
+    return statements
+        .query(REFUSED, Map.of(), new DataClassRowMapper<>(RefusedEmails.class))
+        .getFirst();
   }
 
   /** Ends the pauses of these orders' emails. Returns the orders that have a call in flight. */

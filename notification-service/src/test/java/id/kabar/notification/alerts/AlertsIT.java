@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.RunningService;
 import id.kabar.notification.SeveralInstances;
+import id.kabar.notification.inbox.GivenRefusals;
 import id.kabar.notification.reconciliation.OverdueEvents;
 import id.kabar.notification.store.Overdue;
 import id.kabar.operators.diagnostics.Finding;
@@ -56,7 +57,9 @@ class AlertsIT extends SeveralInstances {
   @BeforeEach
   void noIncident() {
     operator.post("/provider/resume", Map.of("reason", "test"));
-    jdbc.sql("delete from incident; delete from last_backup; delete from dead_letter").update();
+    jdbc.sql(
+            "delete from incident; delete from last_backup; delete from dead_letter; delete from inbox")
+        .update();
     sampleFailures();
     channel.respondsWith(200);
     channel.messages.clear();
@@ -123,6 +126,33 @@ class AlertsIT extends SeveralInstances {
     givenADeadLetter("OUTCOME_UNKNOWN");
     runForMinutes(15);
     assertThat(channel.messages).hasSize(3).last().asString().contains("need an operator: 1.");
+  }
+
+  @Test
+  void countsNewRefusedEmailsOnceADayAndWhenAnIncidentEnds() throws Exception {
+    GivenRefusals.markedNow(jdbc);
+    runForMinutes(1);
+    GivenRefusals.markedNow(jdbc);
+    runForMinutes(1);
+    assertThat(channel.messages)
+        .singleElement()
+        .asString()
+        .contains("Notice: 1 email was refused")
+        .endsWith("#/?state=REFUSED");
+
+    for (int day = 0; day < 2; day++) {
+      passes(Duration.ofDays(1));
+      runTasks();
+      assertThat(channel.messages).hasSize(2).last().asString().contains("2 emails were refused");
+    }
+
+    operator.post("/provider/pause", Map.of("reason", "test"));
+    runForMinutes(2);
+    operator.post("/provider/resume", Map.of("reason", "test"));
+    runForMinutes(6);
+    assertThat(channel.messages.getLast())
+        .contains("Resolved:", "2 emails were refused and are being retried")
+        .doesNotContain("No action");
   }
 
   private void givenADeadLetter(String cause) {
@@ -302,6 +332,9 @@ class AlertsIT extends SeveralInstances {
   /** The ledger's incident is reset, because its verification takes real time. */
   private void passes(Duration time) {
     jdbc.sql("delete from incident where alert = 'LEDGER_NOT_VERIFIED'").update();
+    jdbc.sql("update failed_call set shared_at = shared_at - cast(? as interval)")
+        .param(time.toString())
+        .update();
     jdbc.sql(
             """
             update incident

@@ -179,7 +179,7 @@ class FlowMonitorTest {
 
     assertThat(ofSending.observe().conditions())
         .filteredOn(Observation::holds)
-        .map(each -> messages.about(each, START))
+        .map(each -> messages.about(each, START, 0))
         .singleElement()
         .asString()
         .startsWith("[Kabar] Problem: Customers' emails " + effect)

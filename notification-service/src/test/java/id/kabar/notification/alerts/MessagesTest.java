@@ -22,7 +22,8 @@ class MessagesTest {
     assertThat(
             messages.about(
                 new Observation(Alert.DEAD_LETTERS_OPEN, true, "Emails that need attention: 3."),
-                SINCE))
+                SINCE,
+                0))
         .isEqualTo(
             """
             [Kabar, Toko Ani] Problem: Some customers may have got no email (since 2026-12-24 17:00 Asia/Jakarta).
@@ -37,7 +38,7 @@ class MessagesTest {
     var messages =
         new Messages(new AlertSettings(null, "http://localhost:9082"), "", GivenSettings.email());
 
-    assertThat(messages.about(new Observation(Alert.EVENTS_MISSING, false, ""), SINCE))
+    assertThat(messages.about(new Observation(Alert.EVENTS_MISSING, false, ""), SINCE, 0))
         .startsWith("[Kabar] Resolved: No email is missing (since 2026-12-24 10:00 UTC).")
         .endsWith("\nhttp://localhost:9082/");
   }

@@ -50,6 +50,7 @@ class PostfixRejectionsIT extends SeveralInstances {
         Postfix.start(
             Stream.concat(Stream.of(CUSTOMER), BACKLOG.stream()).toList(),
             "smtpd_end_of_data_restrictions = " + limit.restriction(),
+            "recipient_delimiter = +",
             "smtpd_client_connection_count_limit = 20",
             "header_checks = regexp:{ {/^From:.*(billing@|Blocked)/ REJECT From address is not verified}, {/^Reply-To:.*ani\\./ REJECT Invalid Reply-To} }",
             "smtpd_recipient_restrictions = check_recipient_access regexp:{"
@@ -110,6 +111,11 @@ class PostfixRejectionsIT extends SeveralInstances {
     jdbc.sql("update inbox set due_at = now() + interval '1 hour'").update();
     assertThat(operator.get("/orders/" + order).at("/emails/0").toString())
         .contains("refused several recipients", "CORRECT_ADDRESS");
+    assertThat(operator.get("/provider").required("refused").asInt()).isEqualTo(3);
+    assertThat(operator.get("/emails?refused=true").required("emails"))
+        .map(each -> UUID.fromString(each.required("id").asString()))
+        .containsExactlyInAnyOrderElementsOf(mistyped);
+    assertThat(operator.get("/emails?refused=true&kind=receipt").required("emails")).hasSize(2);
 
     orders.confirmed(order, CUSTOMER);
     UUID resend = UUID.randomUUID();
@@ -262,6 +268,54 @@ class PostfixRejectionsIT extends SeveralInstances {
                 .query(String.class)
                 .list())
         .isEqualTo(Collections.nCopies(rejections, "REJECTED"));
+  }
+
+  @Test
+  void senderIsAlsoReplacedAfterPostalsReply() {
+    awaitSent(List.of(paidBy("budi")));
+    limit.rejectOnce("530 From/Sender name is not valid");
+    var email = GivenRequestedEmail.mime(CUSTOMER);
+    orders.files().mime(email.eventId, "From: sales@toko.example\r\n\r\nHalo\r\n");
+
+    email.publishTo(OrderPaidRecords.to(topic));
+
+    awaitSent(List.of(email.eventId));
+    assertThat(exists(email.eventId, "processed_event where sender_form <> 'OWN'")).isTrue();
+  }
+
+  @Test
+  void anotherInstanceKeepsThePauseWhenItProbesWithPrivateEmails() {
+    awaitSent(List.of(paidBy("budi")));
+    limit.beginPeriod(0);
+    List<UUID> emails = new ArrayList<>();
+    for (String subject : List.of("Plenty", "Parcels", "Already")) { // each masks another word
+      emails.add(message("budi+" + subject + "@example.com", subject, true).eventId);
+    }
+    eventually().until(() -> emails.stream().allMatch(this::wasTried) && pausesForMinutes());
+    eventually().until(() -> emails.stream().noneMatch(this::isRejected));
+    instances.removeLast().close();
+    endPauses();
+    long before = failedAttempts();
+
+    operator = startInstance(Postfix.PASSWORD); // a start ends the pause
+
+    eventually().until(() -> failedAttempts() > before && pausesForMinutes());
+    long probes = failedAttempts() - before;
+    limit.beginPeriod(Integer.MAX_VALUE);
+    endPauses();
+    allowProbe();
+    awaitSent(emails);
+    assertThat(probes).isOne();
+  }
+
+  private boolean pausesForMinutes() {
+    return jdbc.sql("select (shut_until > now() + interval '4 min') is true from provider")
+        .query(Boolean.class)
+        .single();
+  }
+
+  private long failedAttempts() {
+    return jdbc.sql("select count(*) from attempt").query(Long.class).single();
   }
 
   private long failedLogins() throws IOException {

@@ -9,7 +9,9 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A policy service with which Postfix limits emails, in words that Kabar does not know. */
 final class SendingLimit implements AutoCloseable {
@@ -18,6 +20,7 @@ final class SendingLimit implements AutoCloseable {
 
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final AtomicInteger remaining = new AtomicInteger(Integer.MAX_VALUE);
+  private final AtomicReference<String> nextReply = new AtomicReference<>();
 
   SendingLimit() throws IOException {
     Thread.ofVirtual().start(this::serve);
@@ -31,13 +34,19 @@ final class SendingLimit implements AutoCloseable {
     remaining.set(emails);
   }
 
+  void rejectOnce(String reply) {
+    nextReply.set(reply);
+  }
+
   private void serve() {
     try (Socket postfix = server.accept()) {
       Thread.ofVirtual().start(this::serve);
       var lines = new BufferedReader(new InputStreamReader(postfix.getInputStream(), UTF_8));
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         if (line.isEmpty()) {
-          String action = remaining.getAndDecrement() > 0 ? "DUNNO" : REPLY;
+          String action =
+              Objects.requireNonNullElse(
+                  nextReply.getAndSet(null), remaining.getAndDecrement() > 0 ? "DUNNO" : REPLY);
           postfix.getOutputStream().write(("action=" + action + "\n\n").getBytes(UTF_8));
         }
       }

@@ -3,6 +3,7 @@ package id.kabar.notification.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.ServiceWithWebhooks;
+import id.kabar.notification.inbox.GivenRefusals;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
 import java.util.List;
@@ -133,6 +134,24 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.click("#stage-dead a");
 
     browser.shows(".tabs [aria-current=page]", "Needs attention");
+  }
+
+  @Test
+  void overviewAndListLinkToTheRefusedEmailsWhileThereAreAny() throws IOException {
+    paidOrder(event);
+    awaitSent(event);
+    UUID refused = GivenRefusals.markedNow(jdbc);
+    open("operator");
+
+    browser.shows("#overview .refused", "1 email was refused and is being retried");
+    browser.click("#overview .refused a");
+    browser.shows("#row-" + refused, "Waiting");
+    assertThat(browser.all("#rows tr")).hasSize(1);
+    browser.shows("#list .refused", "1 email was refused");
+    browser.assertAccessible("refused");
+
+    jdbc.sql("delete from inbox").update();
+    eventually().until(() -> !browser.isVisible("#list .refused"));
   }
 
   @Test

@@ -66,7 +66,9 @@ final class Views {
       values(opened, "orderId").forEach(order -> checkMostUrgent(order, emails));
     }
     checkChart(emails);
-    checkPending(emails);
+    JsonNode provider = world.notificationService.get("/provider");
+    checkPending(emails, provider);
+    checkRefused(emails, provider);
     requireSame(
         "the count",
         world.notificationService.get("/emails/attention").required("emails").asInt(),
@@ -75,7 +77,7 @@ final class Views {
   }
 
   /** The list also has the emails that are still on their way to notification-service. */
-  private void checkPending(List<JsonNode> emails) {
+  private void checkPending(List<JsonNode> emails, JsonNode provider) {
     List<UUID> received =
         world
             .notifications
@@ -85,8 +87,27 @@ final class Views {
             .list();
     requireSame(
         "the count of waiting emails",
-        world.notificationService.get("/provider").requiredAt("/pending/emails").asLong(),
+        provider.requiredAt("/pending/emails").asLong(),
         idsWith(emails, "nextActor", "KABAR").stream().filter(received::contains).count());
+  }
+
+  /** Limit: it reads the marks from Kabar's table, because the list does not show them. */
+  private void checkRefused(List<JsonNode> emails, JsonNode provider) {
+    List<UUID> marked =
+        world
+            .notifications
+            .jdbc()
+            .sql(
+                "select event_id from failed_call join inbox using (event_id) where shared_at is not null")
+            .query(UUID.class)
+            .list();
+    List<UUID> refused =
+        idsWith(emails, "nextActor", "KABAR").stream().filter(marked::contains).toList();
+    requireSame(
+        "the count of refused emails", provider.required("refused").asInt(), refused.size());
+    if (!refused.isEmpty()) {
+      checkFilter("refused=true", refused);
+    }
   }
 
   private void checkChart(List<JsonNode> emails) {

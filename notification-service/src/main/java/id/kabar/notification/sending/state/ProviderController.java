@@ -3,6 +3,7 @@ package id.kabar.notification.sending.state;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.notification.inbox.Backlog;
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.operator.Problems;
@@ -29,6 +30,7 @@ record ProviderController(
     Routes routes,
     EmailProviders providers,
     Inbox inbox,
+    FailedCalls failedCalls,
     LedgerCheckpoints ledger,
     OrderServiceClient orderService) {
 
@@ -39,6 +41,7 @@ record ProviderController(
    *     verified
    * @param waiting emails in the inbox
    * @param oldestMillis how long the oldest of them has waited
+   * @param refused waiting emails that are retried after a shared refusal
    * @param orderServiceFailure why this instance's latest request to order-service failed
    */
   record ProviderStatus(
@@ -51,6 +54,7 @@ record ProviderController(
       long waiting,
       long oldestMillis,
       PendingEmails pending,
+      long refused,
       @Nullable FallbackStatus fallback,
       @Nullable String orderServiceFailure,
       @JsonProperty("orders") List<ProviderCommand> commands) {}
@@ -79,6 +83,7 @@ record ProviderController(
         backlog.emails(),
         backlog.oldest().toMillis(),
         inbox.pending(),
+        failedCalls.refused().count(),
         providers
             .fallback()
             .map(

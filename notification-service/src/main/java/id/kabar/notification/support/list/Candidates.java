@@ -33,6 +33,7 @@ class Candidates {
   private static final String HORIZON = SqlFile.read(Candidates.class, "horizon.sql");
   private static final String CANDIDATES = SqlFile.read(Candidates.class, "candidates.sql");
 
+  private static final String REFUSED = SqlFile.read(Candidates.class, "refused-candidates.sql");
   private static final String LATEST = SqlFile.read(Candidates.class, "latest-emails.sql");
   private static final String OF_ORDERS = SqlFile.read(Candidates.class, "emails-of-orders.sql");
   private static final String COUNT_DAY = SqlFile.read(Candidates.class, "count-day.sql");
@@ -82,7 +83,8 @@ class Candidates {
    * has a delivery report, because that would rewrite its ledger row for every delivery.
    */
   Optional<Instant> horizon(EmailFilter filter, List<String> types, Position after) {
-    if ((filter.nextActor() != null && filter.nextActor() != NextActor.NOBODY)
+    if (filter.refused()
+        || (filter.nextActor() != null && filter.nextActor() != NextActor.NOBODY)
         || (filter.state() != EmailState.SENT && filter.state() != EmailState.DELIVERED)) {
       return Optional.empty();
     }
@@ -99,7 +101,10 @@ class Candidates {
     Map<String, Object> parameters = parameters(filter, types, after, since);
     parameters.put("limit", limit);
     parameters.putAll(rules.parameters());
-    return statements.query(CANDIDATES, parameters, new DataClassRowMapper<>(Candidate.class));
+    return statements.query(
+        filter.refused() ? REFUSED : CANDIDATES,
+        parameters,
+        new DataClassRowMapper<>(Candidate.class));
   }
 
   List<Candidate> latestOf(List<Found> emails) {

@@ -14,19 +14,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the email was received then or later
  * @param until the email was received before then
+ * @param refused only emails that are retried after a shared refusal
  */
 record EmailFilter(
     @Nullable EmailState state,
     @Nullable String kind,
     Instant since,
     Instant until,
-    @Nullable NextActor nextActor) {
+    @Nullable NextActor nextActor,
+    boolean refused) {
 
   private static final Instant END = Instant.parse("3000-01-01T00:00:00Z");
 
   /** Reads the parameters of a request, of which an empty one selects everything. */
   static EmailFilter read(
-      String state, String kind, String since, String until, String nextActor, boolean attention) {
+      String state,
+      String kind,
+      String since,
+      String until,
+      String nextActor,
+      boolean attention,
+      boolean refused) {
     NextActor actor = constant("nextActor", NextActor.class, nextActor);
     if (attention && actor != null && actor != NextActor.PERSON) {
       throw Problems.badRequest("attention: means nextActor=PERSON; omit one of the two");
@@ -37,7 +45,8 @@ record EmailFilter(
             kind.isEmpty() ? null : kind,
             since.isEmpty() ? Instant.EPOCH : time("since", since),
             until.isEmpty() ? END : time("until", until),
-            attention ? NextActor.PERSON : actor);
+            attention ? NextActor.PERSON : actor,
+            refused);
     if (filter.since().isAfter(filter.until())) {
       throw Problems.badRequest("since: must not be later than until; swap the two");
     }

@@ -35,12 +35,13 @@ class RecentController {
       @RequestParam(defaultValue = "") String until,
       @RequestParam(defaultValue = "") String nextActor,
       @RequestParam(defaultValue = "false") boolean attention,
+      @RequestParam(defaultValue = "false") boolean refused,
       @RequestParam(defaultValue = "") String after,
       @RequestParam(defaultValue = "50") int limit,
       HttpServletRequest request) {
     Problems.within("limit", limit, MAX_LIMIT);
     return emails.page(
-        EmailFilter.read(state, kind, since, until, nextActor, attention),
+        EmailFilter.read(state, kind, since, until, nextActor, attention, refused),
         after.isEmpty() ? null : Position.parse(after),
         limit,
         Problems.maySeeCustomerData(request));

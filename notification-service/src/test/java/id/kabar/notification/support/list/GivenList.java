@@ -28,7 +28,7 @@ public final class GivenList {
       UUID email, @Nullable EmailState state, @Nullable NextActor actor) {
     EmailFilter filter =
         EmailFilter.read(
-            Objects.toString(state, ""), "", "", "", Objects.toString(actor, ""), false);
+            Objects.toString(state, ""), "", "", "", Objects.toString(actor, ""), false, false);
     return selection
         .select(filter, candidates.storedTypes(), Position.before(filter.until()), 50)
         .emails()

@@ -117,6 +117,12 @@ public final class Notifications {
     if (waiting > 0) {
       Terminal.info("Waiting emails: %s; the oldest has waited %s s.", waiting, age / 1_000);
     }
+    long refused = provider.path("refused").asLong(0);
+    if (refused > 0) {
+      Terminal.info(
+          "%s being retried. See `kabar emails --refused`.",
+          refused == 1 ? "1 email was refused and is" : refused + " emails were refused and are");
+    }
     JsonNode orders = provider.path("orders");
     if (!orders.isEmpty()) {
       Table.of(orders).print();

@@ -47,6 +47,12 @@ public final class Emails implements Runnable {
     @Nullable Boolean attention;
 
     @Option(
+        names = "--refused",
+        description =
+            "List only emails that are retried after a refusal that several recipients got; needs notification-service 0.9.0 or later.")
+    @Nullable Boolean refused;
+
+    @Option(
         names = "--state",
         description =
             "Filter by state: WAITING, SENDING, SENT, DELIVERED, BOUNCED, DEAD_LETTER, MISSING, DISCARDED, EXPIRED, ERASED or PRUNED.")
