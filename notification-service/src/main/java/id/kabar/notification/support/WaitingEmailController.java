@@ -65,6 +65,8 @@ record WaitingEmailController(WaitingEmails emails, Inbox inbox, EmailKinds kind
    * @param remaining matches that were not examined; repeat the request for them
    * @param withoutAddress emails that were kept, because their event has no address to compare with
    *     {@code to}
+   * @param pendingDeadLetters dead letters of any kind that will be sent automatically; none is
+   *     discarded
    */
   record DiscardedEmails(
       boolean dryRun,
@@ -74,7 +76,8 @@ record WaitingEmailController(WaitingEmails emails, Inbox inbox, EmailKinds kind
       int discarded,
       int inFlight,
       long remaining,
-      long withoutAddress) {}
+      long withoutAddress,
+      long pendingDeadLetters) {}
 
   @Operation(operationId = "listWaitingEmails", summary = "List waiting emails")
   @GetMapping
@@ -116,7 +119,8 @@ record WaitingEmailController(WaitingEmails emails, Inbox inbox, EmailKinds kind
         Collections.frequency(outcomes, DiscardOutcome.DISCARDED),
         Collections.frequency(outcomes, DiscardOutcome.IN_FLIGHT),
         matches.count() - outcomes.size(),
-        matches.withoutAddress());
+        matches.withoutAddress(),
+        inbox.pending().deadLetters());
   }
 
   @Operation(operationId = "discardWaitingEmail", summary = "Discard a waiting email")

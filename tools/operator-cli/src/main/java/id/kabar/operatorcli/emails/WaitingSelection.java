@@ -75,7 +75,8 @@ final class WaitingSelection extends OperatorCall.Request {
       total
           .put("discarded", count(total, "discarded") + count(batch, "discarded"))
           .put("inFlight", count(batch, "inFlight"))
-          .put("remaining", count(batch, "remaining"));
+          .put("remaining", count(batch, "remaining"))
+          .put("pendingDeadLetters", batch.path("pendingDeadLetters").asLong(0));
     }
     return total;
   }
@@ -100,6 +101,12 @@ final class WaitingSelection extends OperatorCall.Request {
       Terminal.caution(
           "Emails that stay queued, because their events have no address to compare: %s. Discard those by event id.",
           count(result, "withoutAddress"));
+    }
+    long deadLetters = result.path("pendingDeadLetters").asLong(0); // 0.8.0 omits it
+    if (deadLetters > 0) {
+      Terminal.caution(
+          "Dead letters of any kind that remain and will be sent automatically: %s. Keep sending paused, find the unwanted ones with `kabar dead-letters list --state OPEN`, and discard those by id.",
+          deadLetters);
     }
   }
 

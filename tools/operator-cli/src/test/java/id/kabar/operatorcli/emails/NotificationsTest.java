@@ -130,6 +130,24 @@ class NotificationsTest {
         .contains("go through ses", "quota is spent", "550 5.4.5 100% used");
   }
 
+  @Test
+  void statusCountsRefusedEmailsAlsoWhileSendingIsActive() throws IOException {
+    String status =
+        "{'gate':'OPEN','waiting':3,'pending':{'emails':3,'oldestMillis':1},'refused':3}";
+
+    assertThat(run("status", status))
+        .contains("3 emails were refused and are being retried", "kabar emails --refused");
+  }
+
+  @Test
+  void discardWarnsOfDeadLettersThatWillStillBeSent() throws IOException {
+    try (var service = new FakeDeployment("{\"matched\": 0, \"pendingDeadLetters\": 1500}")) {
+      var run = service.kabar("notifications", "discard", "--kind=a", "--dry-run");
+
+      assertThat(run.output() + run.errors()).contains("1500", "dead-letters list", "paused");
+    }
+  }
+
   private String run(String command, String response) throws IOException {
     HttpServer service =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
