@@ -93,7 +93,7 @@ class OperatorCommandsTest {
           {"gate":"SHUT","manual":"AUTOMATIC","reason":"THROTTLED","since":"2026-11-30T12:00:00Z","throttledMillis":4100} | Sending is suspended since 2026-11-30T12:00:00Z: the provider's rate quota is exceeded; the next call is in 4 s.
           {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","givingUp":true,"since":"2026-11-30T12:00:00Z"} | The provider has been unavailable since 2026-11-30T12:00:00Z, longer than notification.outage.dead-letter-after. Waiting emails become dead letters and are sent automatically when it recovers.
           {"gate":"SHUT","manual":"AUTOMATIC","reason":"REFUSED","since":"2026-11-30T12:00:00Z","refusal":"credentials refused with 401; check email.http.credentials"} | Sending is suspended since 2026-11-30T12:00:00Z: credentials refused with 401; check email.http.credentials. Sending resumes automatically once this is fixed.
-          {"gate":"OPEN","waiting":3,"oldestMillis":4200} | Sending is active. / Waiting emails: 3; the oldest has waited 4 s.
+          {"gate":"OPEN","waiting":3,"pending":{"emails":3,"oldestMillis":4200}} | Sending is active. / Waiting emails: 3; the oldest has waited 4 s.
           {"gate":"OPEN","waiting":0,"oldestMillis":0,"pending":{"emails":5,"oldestMillis":93000}} | Sending is active. / Waiting emails: 5; the oldest has waited 93 s.
           """)
   void whetherEmailsAreSentIsASentence(String provider, String expected) throws IOException {

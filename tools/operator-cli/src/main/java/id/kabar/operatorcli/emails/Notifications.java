@@ -111,9 +111,8 @@ public final class Notifications {
       Terminal.info(
           "Last failure of the fallback provider: %s", text(provider, "fallback/lastFailure"));
     }
-    // Version 0.7.0 counts only its inbox.
-    long waiting = provider.at("/pending/emails").asLong(provider.path("waiting").asLong());
-    long age = provider.at("/pending/oldestMillis").asLong(provider.path("oldestMillis").asLong());
+    long waiting = provider.at("/pending/emails").asLong(0);
+    long age = provider.at("/pending/oldestMillis").asLong(0);
     if (waiting > 0) {
       Terminal.info("Waiting emails: %s; the oldest has waited %s s.", waiting, age / 1_000);
     }
