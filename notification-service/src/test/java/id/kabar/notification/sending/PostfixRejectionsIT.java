@@ -295,6 +295,13 @@ class PostfixRejectionsIT extends SeveralInstances {
     eventually().until(() -> emails.stream().noneMatch(this::isRejected));
     instances.removeLast().close();
     endPauses();
+    // The email whose masked reply is stored would be recognized by that text.
+    jdbc.sql(
+            """
+    update inbox set due_at = now() + interval '10 min'
+    where event_id in (select event_id from processed_event where last_failure = (select refusal from provider))
+    """)
+        .update();
     long before = failedAttempts();
 
     operator = startInstance(Postfix.PASSWORD); // a start ends the pause
