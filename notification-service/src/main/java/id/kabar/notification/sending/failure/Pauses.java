@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.failure;
 
+import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.FailureKind;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import java.time.Duration;
@@ -46,7 +47,11 @@ public final class Pauses {
         failure.kind() == FailureKind.ACCOUNT
             && failure.isInDoubt()
             && failure.diagnosis().rejectsContent();
-    return content && failingFor != null ? capped(Durations.max(pause, failingFor)) : pause;
+    // Otherwise a stream of rejected new emails would postpone every timed probe.
+    boolean newEmail = failure.mark() instanceof RefusalMark.First;
+    return content && !newEmail && failingFor != null
+        ? capped(Durations.max(pause, failingFor))
+        : pause;
   }
 
   /** No pause is longer than five minutes, whatever the provider requests. */

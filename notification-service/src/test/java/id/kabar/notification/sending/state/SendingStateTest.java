@@ -143,6 +143,16 @@ class SendingStateTest {
     verify(table).suspend(eq(pause), any());
   }
 
+  @Test
+  void rejectedNewEmailDoesNotPostponeTheTimedProbeByMinutes() {
+    FailureReport spam = FailureReport.smtp(Stage.END_OF_DATA, 554, "Rejected as spam");
+
+    suspended("60s", SuspensionReason.REFUSED, false, spam.masked(), Duration.ofHours(8))
+        .onFailure(probe(), diagnosis(spam), new RefusalMark.First());
+
+    verify(table).suspend(eq(Duration.ofMinutes(1)), any());
+  }
+
   @ParameterizedTest
   @CsvSource({"Your parcels, true", "Another reply, false"})
   void privateProbeContinuesASuspensionWithTheSameUnmaskedReply(String text, boolean continues) {
