@@ -91,25 +91,6 @@ class AccidentsIT extends RunningService {
   }
 
   @Test
-  void discardCountsTheDeadLettersThatWouldStillBeSent() {
-    post("/provider/pause", "{\"reason\": \"loop\"}").expect(200);
-    int before = get("/provider").requiredAt("/pending/deadLetters").asInt();
-    UUID event = records().paid();
-    queuedAt(event, "2026-01-01T00:00:00Z");
-    jdbc.sql(
-            "select case when take_over_email(:id, '1 min') then withdraw_email(:id, 'PROVIDER_UNAVAILABLE', '', reopen => true) end")
-        .param("id", event)
-        .query()
-        .singleRow();
-
-    JsonNode result = discard("'kind': 'receipt', 'dryRun': true").expect(200).json();
-
-    assertThat(result.required("pendingDeadLetters").asInt()).isEqualTo(before + 1);
-    jdbc.sql("delete from dead_letter where event_id = ?").param(event).update();
-    post("/provider/resume", "{\"reason\": \"loop\"}").expect(200);
-  }
-
-  @Test
   void historyAndPreviewWarnOfAMissingField() throws IOException {
     GivenRequestedEmail.withLowStock(TEMPLATES);
     GivenRequestedEmail email = request("prodcut");

@@ -123,6 +123,21 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
   }
 
   @Test
+  void discardCountsTheDeadLettersThatWillStillBeSent() {
+    suspendSending();
+    int before = get("/provider").requiredAt("/pending/deadLetters").asInt();
+    UUID event = records().paid();
+    endHold();
+    awaitDeadLetter(event, "OPEN PROVIDER_UNAVAILABLE");
+
+    var result = post("/waiting-emails/discard", "{\"kind\":\"receipt\",\"reason\":\"loop\"}");
+
+    assertThat(result.json().required("pendingDeadLetters").asInt()).isGreaterThan(before);
+    activateSending();
+    awaitSent(event);
+  }
+
+  @Test
   void emailThatIsDueLaterDoesNotPreventAProbeWithADeadLetter() {
     suspendSending();
     UUID later = records().paid();
