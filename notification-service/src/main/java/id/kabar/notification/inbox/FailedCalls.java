@@ -22,7 +22,8 @@ import org.springframework.stereotype.Component;
 /**
  * Compares the failed calls of all instances. An unexplained SMTP refusal or deferral that several
  * recipients got is a <i>shared refusal</i>: either a limit of the server, or several mistyped
- * addresses. Its emails are marked, and retried for a day.
+ * addresses. Its emails are marked, and retried for 26 hours. {@code Diagnosis.sharing} decides
+ * which replies can be shared.
  */
 @Component
 public class FailedCalls {

@@ -1,6 +1,5 @@
 package id.kabar.notification.orderservice;
 
-
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.time.Instant;
 import java.util.List;

@@ -37,6 +37,7 @@ class SecretTurnsIT {
   @BeforeEach
   void emptyQueue() {
     store.empty();
+    store.run("update provider set quota = false");
     store.run("update ledger_checkpoint set server = null");
   }
 
@@ -136,7 +137,6 @@ class SecretTurnsIT {
   }
 
   private void givenAFailedSecretBehindFailedReceipts() {
-    store.run("update provider set quota = false, refusal = null");
     store.enqueue(receipts(40));
     store.claims.claim(upTo(40)).forEach(each -> store.retry(each, Cause.PROVIDER_UNAVAILABLE));
     enqueueSecrets(1);

@@ -1,4 +1,4 @@
-package id.kabar.notification.inbox;
+package id.kabar.notification.store;
 
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;

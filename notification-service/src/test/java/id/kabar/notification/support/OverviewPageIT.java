@@ -3,7 +3,7 @@ package id.kabar.notification.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.ServiceWithWebhooks;
-import id.kabar.notification.inbox.GivenRefusals;
+import id.kabar.notification.store.GivenRefusals;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,5 @@
 package id.kabar.testservers;
 
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -134,7 +134,10 @@ class ProviderTable {
           set_config('idle_in_transaction_session_timeout', '5s', true)
       """;
 
-  /** An attempt from before signature_since belongs to another reply. */
+  /**
+   * An attempt from before signature_since belongs to another reply. The attempt is stored just
+   * after the suspension, so a private probe in between may end one pause early.
+   */
   private static final String SIGNATURES =
       """
       select signature

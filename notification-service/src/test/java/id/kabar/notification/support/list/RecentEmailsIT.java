@@ -178,7 +178,7 @@ class RecentEmailsIT extends RunningService {
     assertThat(all("attention=true")).containsExactly(misspelt, unknown, bounced);
     assertThat(all("nextActor=kabar")).contains(retried).doesNotContain(misspelt);
     assertThat(anonymous().as("agent", "secret").get("/emails/attention"))
-        .hasToString("{\"emails\":" + (before + 3) + ",\"rejectedReports\":1}");
+        .hasToString("{\"emails\":" + (before + 3) + ",\"rejectedReports\":1,\"refused\":0}");
     assertThat(all("attention=true&state=BOUNCED")).containsExactly(bounced);
     assertThat(page("attention=true").get("rejectedReports"))
         .singleElement()

@@ -119,7 +119,7 @@ public final class Notifications {
     long refused = provider.path("refused").asLong(0);
     if (refused > 0) {
       Terminal.info(
-          "%s being retried. See `kabar emails --refused`.",
+          "%s being retried. See `./kabar emails --refused`.",
           refused == 1 ? "1 email was refused and is" : refused + " emails were refused and are");
     }
     JsonNode orders = provider.path("orders");

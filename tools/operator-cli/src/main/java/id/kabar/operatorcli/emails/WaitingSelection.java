@@ -105,7 +105,7 @@ final class WaitingSelection extends OperatorCall.Request {
     long deadLetters = result.path("pendingDeadLetters").asLong(0); // 0.8.0 omits it
     if (deadLetters > 0) {
       Terminal.caution(
-          "Dead letters of any kind that remain and will be sent automatically: %s. Keep sending paused, find the unwanted ones with `kabar dead-letters list --state OPEN`, and discard those by id.",
+          "Dead letters of any kind that remain and will be sent automatically: %s. Keep sending paused, find the unwanted ones with `./kabar dead-letters list --state OPEN`, and discard those by id.",
           deadLetters);
     }
   }

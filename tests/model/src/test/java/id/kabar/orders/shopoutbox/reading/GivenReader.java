@@ -18,7 +18,7 @@ public final class GivenReader {
     }
   }
 
-  /** What the reader does after each poll. */
+  /** What the reader does after each batch. */
   public static void writeChanges(BeanFactory service) {
     try (var shop = new ShopConnection(service.getBean(ShopOutboxSettings.class))) {
       service.getBean(Housekeeping.class).writeChanges(shop);
