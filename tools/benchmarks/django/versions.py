@@ -61,7 +61,7 @@ def idle_cpu(stacks: list[Stack], seconds: float) -> list[float]:
 
 
 def backlog(stacks: list[Stack]) -> None:
-    print_pairs("A backlog, emails per second", [in_turn(stacks, rate, n) for n in range(3)])
+    print_pairs("A backlog, emails per second", [in_turn(stacks, rate, n) for n in range(8)])
     print_pairs("A lone email, ms", [in_turn(stacks, latency_millis, n) for n in range(21)])
 
 
