@@ -15,7 +15,7 @@ from django.conf import settings
 from django.db import connection
 from mail_server import MailServer
 
-WINDOW_SECONDS = 50
+WINDOW_SECONDS = 20
 Measure = Callable[[MailServer, str], float]
 
 
@@ -67,7 +67,7 @@ def backlog(stacks: list[Stack]) -> None:
 
 def idle(stacks: list[Stack]) -> None:
     first_minute, later, latencies = [], [], []
-    for round_number in range(3):
+    for round_number in range(12):
         first_minute.append(idle_cpu(stacks, IDLE_SECONDS))
         later.append(idle_cpu(stacks, WINDOW_SECONDS + random.uniform(0, 1.5)))  # ends at any point of a poll interval
         latencies.append(in_turn(stacks, latency_millis, round_number))
