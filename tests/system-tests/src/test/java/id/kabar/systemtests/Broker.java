@@ -17,6 +17,9 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
 /** The topics and the consumers' offsets, to be read and to be changed. */
 final class Broker implements AutoCloseable {
 
+  private static final List<String> CONSUMED =
+      List.of(History.TOPIC, History.EVENTS_TOPIC, History.DEAD_LETTER_TOPIC);
+
   private final Map<String, Object> connection;
   private final Topics topics;
 
@@ -33,11 +36,11 @@ final class Broker implements AutoCloseable {
         .toList();
   }
 
-  /** How many records of both topics nobody has finished yet. */
+  /** How many records of the three topics the consumers have not committed yet. */
   long lag() {
     var progress = topics.progress();
     return topics.ends().entrySet().stream()
-        .filter(end -> end.getKey().topic().startsWith("order.paid"))
+        .filter(end -> CONSUMED.contains(end.getKey().topic()))
         .mapToLong(end -> Math.max(0, end.getValue() - progress.getOrDefault(end.getKey(), 0L)))
         .sum();
   }

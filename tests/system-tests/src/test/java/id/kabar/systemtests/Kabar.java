@@ -8,6 +8,7 @@ import id.kabar.faulttesting.history.Fact.TopicRecord;
 import id.kabar.faulttesting.history.Figures;
 import id.kabar.faulttesting.history.History;
 import id.kabar.faulttesting.history.HistoryCheck;
+import id.kabar.faulttesting.history.Observation;
 import id.kabar.faulttesting.history.Sources;
 import id.kabar.faulttesting.history.Verdict;
 import id.kabar.localstack.LocalStack;
@@ -311,10 +312,16 @@ final class Kabar implements AutoCloseable {
     heal();
     awaitConsumed();
     patiently("the replays have ended").pollDelay(Duration.ZERO).until(databases::inboxIsEmpty);
-    History history = history();
-    Verdict verdict = HistoryCheck.judge(history);
+    // An automatic replay can refill the inbox. A violation ends the wait.
+    Observation last =
+        patiently("the stack is at rest")
+            .pollDelay(Duration.ZERO)
+            .until(
+                () -> Observation.of(history()),
+                now -> now.verdict().isAtRest() || !now.verdict().isClean());
+    History history = last.history();
+    Verdict verdict = last.verdict();
     assertThat(verdict.violations()).as("%s", verdict).isEmpty();
-    assertThat(verdict.isAtRest()).as("%s", verdict).isTrue();
     // An address is for the email and the event's payload, and for nothing else.
     assertThat(history.all(TopicRecord.class))
         .noneMatch(record -> record.headers().toString().contains(Shop.CUSTOMERS));
