@@ -1,6 +1,8 @@
 package id.kabar.notification.provider;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -8,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Limits the total time of a call, which socket timeouts cannot do. It interrupts the calling
- * thread; on a virtual thread that closes the socket.
+ * Limits the total time of a call, which socket timeouts cannot do. The call runs on a virtual
+ * thread, because only there does an interrupt close its socket.
  */
 public final class Deadline {
 
@@ -29,6 +31,22 @@ public final class Deadline {
    * @throws EmailNotSent as the call does, naming the limit if that was the cause
    */
   public static <T> T within(Duration limit, Supplier<T> call) {
+    if (Thread.currentThread().isVirtual()) {
+      return interruptAfter(limit, call);
+    }
+    try {
+      return CompletableFuture.supplyAsync(
+              () -> interruptAfter(limit, call), Thread::startVirtualThread)
+          .join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  private static <T> T interruptAfter(Duration limit, Supplier<T> call) {
     Deadline deadline = new Deadline();
     long started = System.nanoTime();
     Future<?> timer = TIMER.schedule(deadline::expire, limit.toMillis(), TimeUnit.MILLISECONDS);

@@ -11,7 +11,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -44,15 +43,11 @@ class MessageSearch {
     this.clock = clock;
   }
 
-  /** Searches on a virtual thread, because only there does a call's deadline close its socket. */
   @Scheduled(fixedRate = 5_000)
   void searchDue() {
-    if (!providers.isEmpty()) {
-      CompletableFuture.runAsync(this::searchBatch, Thread::startVirtualThread).join();
+    if (providers.isEmpty()) {
+      return;
     }
-  }
-
-  private void searchBatch() {
     try {
       List<UUID> events = claim(BATCH_SIZE);
       providers.forEach(provider -> search(provider, events));

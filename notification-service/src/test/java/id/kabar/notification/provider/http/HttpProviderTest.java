@@ -28,8 +28,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -201,18 +199,10 @@ class HttpProviderTest extends ProviderContract {
     }
   }
 
-  /** On a virtual thread, as in the service. */
   private static FailureReport failureAtDeadline(EmailProvider provider, Duration limit) {
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      return CompletableFuture.supplyAsync(
-              () ->
-                  catchThrowableOfType(
-                      EmailNotSent.class,
-                      () -> Deadline.within(limit, () -> provider.send(KEY, EMAIL))),
-              threads)
-          .join()
-          .report();
-    }
+    return catchThrowableOfType(
+            EmailNotSent.class, () -> Deadline.within(limit, () -> provider.send(KEY, EMAIL)))
+        .report();
   }
 
   @Test
