@@ -87,7 +87,7 @@ class Alerts {
   @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
   void postNext() {
     run("post alerts", () -> outage.watch(() -> incidents.claim().ifPresent(this::post)));
-    outage.postIfDue();
+    run("post the alert about the database", outage::postIfDue);
   }
 
   /** Posted before recorded: a crash in between repeats the message; the reverse would lose it. */

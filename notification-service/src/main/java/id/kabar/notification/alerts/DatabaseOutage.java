@@ -1,5 +1,6 @@
 package id.kabar.notification.alerts;
 
+import id.kabar.notification.inbox.FailedCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,6 +23,7 @@ class DatabaseOutage {
 
   private final ChatWebhook webhook;
   private final Messages messages;
+  private final FailedCalls failedCalls;
   private final InstantSource clock;
 
   private volatile Instant lastFailure = Instant.EPOCH;
@@ -29,9 +31,11 @@ class DatabaseOutage {
   private Instant postAfter = Instant.EPOCH;
   private boolean announced;
 
-  DatabaseOutage(ChatWebhook webhook, Messages messages, InstantSource clock) {
+  DatabaseOutage(
+      ChatWebhook webhook, Messages messages, FailedCalls failedCalls, InstantSource clock) {
     this.webhook = webhook;
     this.messages = messages;
+    this.failedCalls = failedCalls;
     this.clock = clock;
   }
 
@@ -49,7 +53,9 @@ class DatabaseOutage {
   void postIfDue() {
     if (clock.instant().isAfter(lastFailure.plus(RECOVERY))) {
       since = null;
-      announced = announced && !post(messages.databaseRecovered(lastFailure));
+      announced =
+          announced
+              && !post(messages.databaseRecovered(lastFailure, failedCalls.refused().count()));
     } else if (since == null) {
       since = lastFailure;
     } else if (!announced && !lastFailure.isBefore(since.plus(DELAY))) {

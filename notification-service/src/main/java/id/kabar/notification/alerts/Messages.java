@@ -45,9 +45,13 @@ class Messages {
     if (observation.holds()) {
       return problem("Problem: " + effect(observation) + time, observation);
     }
-    String headline = "Resolved: " + alert.resolution() + time;
+    return resolved(alert.resolution() + time, alert.page(), refused);
+  }
+
+  private String resolved(String resolution, String page, long refused) {
+    String headline = "Resolved: " + resolution;
     return refused == 0
-        ? message(headline, "No action is needed.", alert.page())
+        ? message(headline, "No action is needed.", page)
         : message(headline, refused(refused) + "\n" + REFUSED_ADVICE, REFUSED_PAGE);
   }
 
@@ -81,11 +85,11 @@ class Messages {
         "");
   }
 
-  String databaseRecovered(Instant since) {
-    return message(
-        "Resolved: Emails no longer wait for the database of notification-service" + since(since),
-        "No action is needed.",
-        "");
+  String databaseRecovered(Instant since, long refused) {
+    return resolved(
+        "Emails no longer wait for the database of notification-service" + since(since),
+        "",
+        refused);
   }
 
   /** Ends a sentence. */

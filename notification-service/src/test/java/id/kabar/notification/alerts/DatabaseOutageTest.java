@@ -6,12 +6,16 @@ import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.reset;
+import static org.mockito.Mockito.when;
 
+import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.inbox.RefusedEmails;
 import id.kabar.notification.settings.GivenSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessResourceFailureException;
 
@@ -26,6 +30,7 @@ class DatabaseOutageTest {
       new ChatWebhook(settings, Clock.systemUTC(), new SimpleMeterRegistry());
   private final Incidents incidents = mock();
   private final FailureConditions failures = mock();
+  private final FailedCalls failedCalls = mock();
   private Instant now = Instant.parse("2027-01-01T10:00:00Z");
   private final Alerts alerts =
       new Alerts(
@@ -36,7 +41,27 @@ class DatabaseOutageTest {
           incidents,
           webhook,
           new DatabaseOutage(
-              webhook, new Messages(settings, "", GivenSettings.email()), () -> now));
+              webhook, new Messages(settings, "", GivenSettings.email()), failedCalls, () -> now));
+
+  @BeforeEach
+  void noEmailIsRefused() {
+    when(failedCalls.refused()).thenReturn(new RefusedEmails(0, Instant.EPOCH));
+  }
+
+  @Test
+  void recoveryWaitsForTheCountOfRefusedEmails() {
+    when(failedCalls.refused()).thenThrow(failure).thenReturn(new RefusedEmails(3, now));
+
+    failFor(125);
+    runFor(300);
+
+    assertThat(channel.messages)
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("Resolved", "3 emails were refused")
+        .doesNotContain("No action");
+  }
 
   @Test
   void postsOnceAfterTwoMinutesAndOnceOnRecovery() {
