@@ -77,7 +77,7 @@ public record Failure(Diagnosis diagnosis, FailureKind kind, Scope scope, Refusa
     Integer status = report().status();
     return kind == FailureKind.ACCOUNT
         && !affectsAll()
-        && report().stage() != Stage.HTTP_REQUEST
+        && !diagnosis.isHttp()
         && status != null
         && status / 100 == 4;
   }
