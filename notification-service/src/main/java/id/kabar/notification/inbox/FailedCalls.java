@@ -46,6 +46,8 @@ public class FailedCalls {
   private static final String SHARED_FOR = SqlFile.read(FailedCalls.class, "shared-for.sql");
   private static final String IN_A_ROW = SqlFile.read(FailedCalls.class, "failures-in-a-row.sql");
   private static final String REFUSED = SqlFile.read(FailedCalls.class, "count-refused.sql");
+  private static final String SIGNATURES =
+      SqlFile.read(FailedCalls.class, "signatures-of-rejection.sql");
   private static final String CORRECTED = SqlFile.read(FailedCalls.class, "retry-corrected.sql");
   private static final String STOP = SqlFile.read(FailedCalls.class, "stop-retries.sql");
 
@@ -97,6 +99,11 @@ public class FailedCalls {
     Map<String, ?> parameters = Map.of("time", time.toString(), "several", SEVERAL);
     return statements.query(IN_A_ROW, parameters, new DataClassRowMapper<>(Overdue.class)).stream()
         .findFirst();
+  }
+
+  /** The signatures of the latest calls whose failure was stored with this text. */
+  public List<Integer> signaturesOf(String rejection) {
+    return statements.query(SIGNATURES, Map.of("rejection", rejection), (row, _) -> row.getInt(1));
   }
 
   public RefusedEmails refused() {

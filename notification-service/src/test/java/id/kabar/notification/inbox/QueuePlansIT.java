@@ -17,12 +17,14 @@ import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.AutoClose;
@@ -39,6 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class QueuePlansIT {
 
   private static final int BATCH = 20;
+  private static final int REFUSED = 5;
 
   /** A scan of the smaller inbox alone reads over 1,300 buffers. */
   private static final int MAX_BUFFERS_PER_EMAIL = 60;
@@ -135,6 +138,70 @@ class QueuePlansIT {
         "update dead_letter set cause = 'PROVIDER_UNAVAILABLE', first_failed_at = now() - interval '1 hour' where event_id < '1fffffff-0000-0000-0000-000000000000'");
 
     assertReadsAtMost(20_000, count);
+  }
+
+  @Test
+  void countOfRefusedEmailsReadsOnlyTheirRows() {
+    FailedCalls calls = new FailedCalls(store.statements);
+    planOnEmptyTables(calls::refused);
+    fillWithRefusals();
+
+    assertReadsAtMost(REFUSED * 10, () -> assertThat(calls.refused().count()).isEqualTo(REFUSED));
+  }
+
+  @Test
+  void listOfRefusedEmailsReadsOnlyTheirRows() {
+    String sql =
+        SqlFile.read(Inbox.class, "/id/kabar/notification/support/list/refused-candidates.sql");
+    Map<String, ?> all =
+        Map.of(
+            "anyKind",
+            true,
+            "types",
+            new String[0],
+            "since",
+            OffsetDateTime.MIN,
+            "before",
+            OffsetDateTime.MAX,
+            "beforeId",
+            nextId(),
+            "limit",
+            50);
+    Supplier<List<Integer>> list = () -> store.statements.query(sql, all, (_, number) -> number);
+    planOnEmptyTables(list::get);
+    fillWithRefusals();
+
+    assertReadsAtMost(REFUSED * 15, () -> assertThat(list.get()).hasSize(REFUSED));
+  }
+
+  @Test
+  void searchForTheSuspendingReplyReadsOnlyTheLatestCalls() {
+    FailedCalls calls = new FailedCalls(store.statements);
+    planOnEmptyTables(() -> calls.signaturesOf("550 no"));
+    fillWithRefusals();
+
+    assertReadsAtMost(100 * 10, () -> assertThat(calls.signaturesOf("550 no")).hasSize(100));
+  }
+
+  /** Every email in the ledger has failed, and a few are retried after a shared refusal. */
+  private void fillWithRefusals() {
+    fill(20_000);
+    store.run(
+        """
+        insert into processed_event (event_id, order_id, state, attempts, type, last_failed_at)
+        select event_id, order_id, 'UNSENT', 1, type, now() from inbox order by event_id desc limit ?
+        """,
+        REFUSED);
+    store.run(
+        """
+        with calls as (
+            insert into failed_call (event_id, at, blames_recipient, signature, signature_since, shared_at)
+            select event_id, clock_timestamp(), false, 1, now(), i.since from processed_event left join inbox i using (event_id)
+            returning event_id, at
+        )
+        insert into attempt (event_id, number, at, cause, detail, outcome_unknown)
+        select event_id, 1, at, 'REJECTED', '550 no', false from calls
+        """);
   }
 
   @Test
@@ -259,7 +326,8 @@ class QueuePlansIT {
   }
 
   private void planOnEmptyTables(Runnable statements) {
-    for (String table : List.of("inbox", "processed_event", "dead_letter", "attempt")) {
+    for (String table :
+        List.of("inbox", "processed_event", "dead_letter", "attempt", "failed_call")) {
       store.run("vacuum analyze " + table);
     }
     for (int poll = 0; poll < 12; poll++) { // enough for the driver and the server to cache plans

@@ -3,13 +3,11 @@ package id.kabar.notification.sending.state;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.Pauses;
-import id.kabar.notification.sending.failure.Signature;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -134,22 +132,6 @@ class ProviderTable {
           set_config('idle_in_transaction_session_timeout', '5s', true)
       """;
 
-  /**
-   * An attempt from before signature_since belongs to another reply. The attempt is stored just
-   * after the suspension, so a private probe in between may end one pause early.
-   */
-  private static final String SIGNATURES =
-      """
-      select signature
-      from (select * from failed_call order by at desc limit 100) f
-      where signature is not null
-        and (select detail = :rejection and at >= f.signature_since
-             from attempt
-             where event_id = f.event_id
-             order by number desc
-             limit 1)
-      """;
-
   private static final String COMMANDS =
       "select at, operator, manual, reason from provider_audit order by id desc limit 20";
 
@@ -179,14 +161,6 @@ class ProviderTable {
         row.getString("manual_by"),
         row.getString("manual_reason"),
         Duration.ofMillis(row.getLong("throttled")));
-  }
-
-  /** The signatures of the latest calls whose failure was stored with this text. */
-  Set<Signature> signaturesOf(String rejection) {
-    return jdbc.sql(SIGNATURES)
-        .param("rejection", rejection)
-        .query((row, _) -> new Signature(row.getInt(1)))
-        .set();
   }
 
   /** Pauses sending; it resumes without a probe. Never shortens an earlier pause. */

@@ -1,5 +1,8 @@
 package id.kabar.notification.sending.state;
 
+import static java.util.stream.Collectors.toSet;
+
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.sending.failure.Call;
@@ -17,6 +20,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +34,7 @@ public class SendingState extends ProviderState {
   private static final Logger log = LoggerFactory.getLogger(SendingState.class);
 
   private final ProviderTable table;
+  private final FailedCalls failedCalls;
   private final FailureDetector detector;
   private final Pauses pauses;
   private final NotificationSettings.Hold hold;
@@ -37,9 +42,13 @@ public class SendingState extends ProviderState {
   private volatile SendingStatus status = SendingStatus.ACTIVE;
 
   SendingState(
-      ProviderTable table, CircuitBreakerRegistry breakers, NotificationSettings settings) {
+      ProviderTable table,
+      FailedCalls failedCalls,
+      CircuitBreakerRegistry breakers,
+      NotificationSettings settings) {
     CircuitBreaker breaker = breakers.circuitBreaker("email");
     this.table = table;
+    this.failedCalls = failedCalls;
     this.detector = new FailureDetector(breaker);
     this.pauses = new Pauses(breaker, new Random());
     this.hold = settings.outage().deadLetterAfter();
@@ -141,7 +150,11 @@ public class SendingState extends ProviderState {
   /** Empty unless sending is suspended for an account or quota failure. */
   public Optional<SuspendingReply> suspendingReply(SendingStatus state) {
     return Optional.ofNullable(state.rejection())
-        .map(text -> new SuspendingReply(table.signaturesOf(text), Signature.of(text)));
+        .map(text -> new SuspendingReply(signaturesOf(text), Signature.of(text)));
+  }
+
+  private Set<Signature> signaturesOf(String rejection) {
+    return failedCalls.signaturesOf(rejection).stream().map(Signature::new).collect(toSet());
   }
 
   private boolean isSuspendedFor(Diagnosis diagnosis, SendingStatus before) {

@@ -18,7 +18,7 @@ public final class GivenRoutes {
 
   private final CircuitBreakerRegistry breakers = CircuitBreakerRegistry.ofDefaults();
   private final SendingState sending =
-      new SendingState(mock(), breakers, GivenSettings.notification());
+      new SendingState(mock(), mock(), breakers, GivenSettings.notification());
 
   public SendingState sending() {
     return sending;

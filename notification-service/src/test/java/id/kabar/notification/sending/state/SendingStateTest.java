@@ -11,6 +11,7 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
@@ -23,7 +24,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,6 +36,7 @@ import org.springframework.dao.QueryTimeoutException;
 class SendingStateTest {
 
   private final ProviderTable table = mock();
+  private final FailedCalls failedCalls = mock();
 
   @Test
   void rampsUpByOneCallPerAcceptedEmailAfterAnOutage() {
@@ -75,7 +76,8 @@ class SendingStateTest {
   void retryAfterOfAnEmailThatFailsWhileOthersSucceedPausesAllEmailsOnce() {
     when(table.read()).thenReturn(SendingStatus.ACTIVE);
     var sending =
-        new SendingState(table, CircuitBreakerRegistry.ofDefaults(), GivenSettings.notification());
+        new SendingState(
+            table, failedCalls, CircuitBreakerRegistry.ofDefaults(), GivenSettings.notification());
     FailureReport report = FailureReport.http(503, null, "").withRetryAfter(Duration.ofMinutes(5));
     UUID failing = UUID.randomUUID();
 
@@ -158,7 +160,8 @@ class SendingStateTest {
   void privateProbeContinuesASuspensionWithTheSameUnmaskedReply(String text, boolean continues) {
     FailureReport limit = FailureReport.smtp(Stage.END_OF_DATA, 550, "Your parcels");
     String refusal = limit.withText("*** parcels").masked();
-    when(table.signaturesOf(refusal)).thenReturn(Set.of(Signature.of(limit.masked())));
+    when(failedCalls.signaturesOf(refusal))
+        .thenReturn(List.of(Signature.of(limit.masked()).hash()));
     Duration age = Duration.ofMinutes(1);
 
     var failure =
@@ -173,7 +176,7 @@ class SendingStateTest {
 
   @Test
   void rejectedProbeKeepsWaitingIfTheDatabaseFails() {
-    when(table.signaturesOf(any())).thenThrow(new QueryTimeoutException("timed out"));
+    when(failedCalls.signaturesOf(any())).thenThrow(new QueryTimeoutException("timed out"));
 
     var failure =
         suspended("60s", SuspensionReason.REFUSED, false)
@@ -210,6 +213,7 @@ class SendingStateTest {
     var sending =
         new SendingState(
             table,
+            failedCalls,
             CircuitBreakerRegistry.ofDefaults(),
             GivenSettings.notification("outage.dead-letter-after", hold));
     sending.refresh();
