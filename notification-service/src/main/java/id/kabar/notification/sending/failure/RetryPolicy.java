@@ -1,6 +1,8 @@
 package id.kabar.notification.sending.failure;
 
 import id.kabar.notification.event.SenderForm;
+import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.event.Visibility;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
@@ -28,6 +30,9 @@ public class RetryPolicy {
 
   /** Greylisting expects the retry minutes later. */
   private static final Duration FIRST_DEFERRAL = Duration.ofMinutes(1);
+
+  /** By default, a secret email expires within this time. */
+  private static final Duration URGENT_PERIOD = Duration.ofHours(1);
 
   private static final int MAX_DOUBLINGS = 20;
 
@@ -115,12 +120,27 @@ public class RetryPolicy {
     if (sharedFor.compareTo(FailedCalls.RETRY_PERIOD) >= 0) {
       return new Failed(email, attempt);
     }
+    if (isUrgent(email, failure.diagnosis(), sharedFor)) {
+      return new Retry(email, attempt, email.failures(), FIRST_DEFERRAL);
+    }
     int percent = 100 - Math.floorMod(email.eventId().hashCode(), 25);
     Duration pause =
         Durations.min(sharedFor.dividedBy(2), FailedCalls.MAX_PAUSE)
             .multipliedBy(percent)
             .dividedBy(100);
     return new Retry(email, attempt, email.failures(), Durations.max(pause, FIRST_DEFERRAL));
+  }
+
+  /**
+   * A rolling limit accepts whichever email comes next, so with growing pauses a secret would
+   * expire behind a backlog. A vaguer reply may mean wrong addresses, whose frequent retries would
+   * endanger the account.
+   */
+  private static boolean isUrgent(ClaimedEmail email, Diagnosis diagnosis, Duration sharedFor) {
+    return sharedFor.compareTo(URGENT_PERIOD) < 0
+        && !diagnosis.rejectsContent()
+        && diagnosis.reply().names(Meaning.LIMIT)
+        && StoredEvent.of(email.envelope().data()).visibility() == Visibility.SECRET;
   }
 
   /**

@@ -113,6 +113,29 @@ class RetryPolicyTest {
     assertThat(retry.failures()).isEqualTo(4);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Limit reached,       PT59M,  1,  1",
+    "Limit reached,       PT2H,  45, 60",
+    "mailbox unavailable, PT40M, 15, 20",
+    "Spam limit reached,  PT40M, 15, 20"
+  })
+  void secretIsRetriedEveryMinuteInTheFirstHourOfALikelyLimit(
+      String reply, Duration sharedFor, int min, int max) {
+    var failure =
+        new Failure(
+            diagnosis(FailureReport.smtp(Stage.END_OF_DATA, 550, reply)),
+            FailureKind.REJECTED,
+            Scope.THIS_CALL,
+            new RefusalMark.Repeated(sharedFor));
+
+    Retry secret = (Retry) policy.afterFailure(GivenEmails.secret(), SMTP, failure, true, false);
+    Retry other = (Retry) policy.afterFailure(claimed(0, null), SMTP, failure, true, false);
+
+    assertThat(secret.delay()).isBetween(Duration.ofMinutes(min), Duration.ofMinutes(max));
+    assertThat(other.delay()).isGreaterThanOrEqualTo(Duration.ofMinutes(15));
+  }
+
   @Test
   void sharedRefusalEndsAfter26HoursAndBlamesNobody() {
     var last = ((Failed) afterShared(Duration.ofHours(26), false)).attempt();
