@@ -146,7 +146,7 @@ record Advice(String summary, List<EmailAction> actions) {
     }
     if (email.waitsAfterSharedRefusal()
         && Set.of(Delay.NEXT_ATTEMPT, Delay.QUEUE, Delay.ACCOUNT).contains(delay)) {
-      return "The mail server refused several recipients in the same words, so it may limit the shop's emails, or this address may be wrong; Kabar keeps trying for a day.";
+      return "The mail server refused several recipients in the same words, so it may limit the shop's emails, or this address may be wrong; Kabar keeps trying for up to a day.";
     }
     boolean full =
         email.records().attempts().reversed().stream()

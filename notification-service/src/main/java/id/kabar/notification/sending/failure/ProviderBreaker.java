@@ -14,6 +14,9 @@ import java.util.concurrent.TimeUnit;
  * <p>Once it is open, the verdict is {@link Scope#ALL_EMAILS}. {@code SendingState} then suspends
  * all instances, one email probes after each of the {@link Pauses}, and an accepted probe closes
  * the breaker. {@link FailureDetector}'s lock guards this class.
+ *
+ * <p>That class judges rejections and limits itself. {@link RetryPolicy} decides what becomes of
+ * each email, such as 26 hours of retries after a shared refusal.
  */
 final class ProviderBreaker {
 
