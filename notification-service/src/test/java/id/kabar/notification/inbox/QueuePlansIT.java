@@ -168,7 +168,7 @@ class QueuePlansIT {
             "limit",
             50);
     Supplier<List<Integer>> list = () -> store.statements.query(sql, all, (_, number) -> number);
-    planOnEmptyTables(list::get);
+    planOnEmptyTables(() -> assertThat(list.get()).isEmpty());
     fillWithRefusals();
 
     assertReadsAtMost(REFUSED * 15, () -> assertThat(list.get()).hasSize(REFUSED));
