@@ -104,6 +104,7 @@ enum Action {
   SEND_AND_BE_REJECTED(Theme.FAILURES, 3),
   /**
    * The mail server refuses four new emails and all that are due, or with the target 1 defers them.
+   * With the target 2, its reply mentions a limit.
    */
   REACH_LIMIT(Theme.FAILURES, 2),
   SEND_AND_LOSE_RESPONSE(Theme.FAILURES, 3),

@@ -250,7 +250,7 @@ final class Run {
       case REACH_LIMIT -> {
         Sequences.parse("MESSAGE_PRIVATE MESSAGE_WITH_REFERENCE:2 PAY_BY_ROW READ_TABLE PAY")
             .forEach(this::apply);
-        sender.sendUnderLimit(step.target() == 1);
+        sender.sendUnderLimit(step);
       }
       case SEND_AND_LOSE_RESPONSE -> sender.send(Response.LOST);
       case SEND_AND_CRASH -> {

@@ -95,11 +95,13 @@ final class Sender {
   }
 
   /** A refusal suspends sending, and a deferral does not. */
-  void sendUnderLimit(boolean deferral) {
+  void sendUnderLimit(Step step) {
     FailureReport reply =
-        deferral
-            ? FailureReport.smtp(Stage.RECIPIENT, 451, "4.7.1 Try again later")
-            : FailureReport.smtp(Stage.END_OF_DATA, 550, "5.4.6 Enough of this message");
+        switch (step.target()) {
+          case 1 -> FailureReport.smtp(Stage.RECIPIENT, 451, "4.7.1 Try again later");
+          case 2 -> FailureReport.smtp(Stage.END_OF_DATA, 550, "5.4.6 Limit for this message");
+          default -> FailureReport.smtp(Stage.END_OF_DATA, 550, "5.4.6 Enough of this message");
+        };
     world.provider.limitDuring(reply, () -> send(Response.ACCEPT));
     world.notificationService.runScheduled("AccountRejections");
   }
