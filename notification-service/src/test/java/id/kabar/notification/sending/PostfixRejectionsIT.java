@@ -302,17 +302,22 @@ class PostfixRejectionsIT extends SeveralInstances {
     where event_id in (select event_id from processed_event where last_failure = (select refusal from provider))
     """)
         .update();
+    // The first probe's mark expires, and the second is compared with that call.
+    jdbc.sql("update failed_call set shared_at = shared_at - interval '26 hours'").update();
     long before = failedAttempts();
 
     operator = startInstance(Postfix.PASSWORD); // a start ends the pause
 
     eventually().until(() -> failedAttempts() > before && pausesForMinutes());
+    allowProbe();
+    eventually().until(() -> failedAttempts() > before + 1 && pausesForMinutes());
+    assertThat(emails).noneMatch(this::isRejected);
     long probes = failedAttempts() - before;
     limit.beginPeriod(Integer.MAX_VALUE);
     endPauses();
     allowProbe();
     awaitSent(emails);
-    assertThat(probes).isOne();
+    assertThat(probes).isEqualTo(2);
   }
 
   private boolean pausesForMinutes() {
