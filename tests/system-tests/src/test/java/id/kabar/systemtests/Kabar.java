@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
@@ -312,13 +313,18 @@ final class Kabar implements AutoCloseable {
     heal();
     awaitConsumed();
     patiently("the replays have ended").pollDelay(Duration.ZERO).until(databases::inboxIsEmpty);
-    // An automatic replay can refill the inbox. A violation ends the wait.
+    // An automatic replay can refill the inbox. The provider is read before the databases, so a
+    // violation ends the wait only if the next reading has it too.
+    var previous = new AtomicReference<Verdict>();
     Observation last =
         patiently("the stack is at rest")
             .pollDelay(Duration.ZERO)
             .until(
                 () -> Observation.of(history()),
-                now -> now.verdict().isAtRest() || !now.verdict().isClean());
+                now ->
+                    now.verdict().isCleanAndAtRest()
+                        || (now.verdict().equals(previous.getAndSet(now.verdict()))
+                            && !now.verdict().isClean()));
     History history = last.history();
     Verdict verdict = last.verdict();
     assertThat(verdict.violations()).as("%s", verdict).isEmpty();
