@@ -39,7 +39,8 @@ class EmailsTest {
   @Test
   void passesItsFiltersOnAndPrintsJson() throws IOException {
     try (var deployment = new FakeDeployment(PAGE)) {
-      String command = "emails --attention --state bounced --kind a&b --since 2026-12-01T00:00:00Z";
+      String command =
+          "emails --attention --refused --state bounced --kind a&b --since 2026-12-01T00:00:00Z";
 
       assertThat(deployment.kabar((command + " --json").split(" ")).output())
           .contains("\"next\" : \"1_2\"");
@@ -47,7 +48,8 @@ class EmailsTest {
           .singleElement()
           .asString()
           .startsWith("GET /emails?")
-          .contains("attention=true", "state=bounced", "kind=a%26b", "since=2026-12-01T00%3A00");
+          .contains("attention=true", "refused=true", "state=bounced")
+          .contains("kind=a%26b", "since=2026-12-01T00%3A00");
     }
   }
 
