@@ -65,7 +65,6 @@ class AttentionOutcomes {
     this.finished = finished;
   }
 
-  /** Not a fixed delay: such tasks share one thread, so this one could delay finished emails. */
   @Scheduled(fixedRate = 5_000)
   void post() {
     if (!orders.isConfigured() || !posting.tryAcquire()) {
