@@ -48,7 +48,8 @@ public class Redeliveries {
   public void resend(@Nullable UUID email, RedeliveryRequest request) {
     locked.withEvents(
         request.order(),
-        null,
+        email,
+        () -> stopRetriesAtOldAddress(email, request),
         emails ->
             carryOut(
                 email == null ? receipt(emails) : named(emails, email), Intent.RESEND, request));
@@ -59,12 +60,15 @@ public class Redeliveries {
     locked.withEvents(
         request.order(),
         email,
-        () -> {
-          if (request.to() != null) { // the new address replaces the one that is being retried
-            failedCalls.stopRetries(email);
-          }
-        },
+        () -> stopRetriesAtOldAddress(email, request),
         emails -> carryOut(LockedEmails.find(emails, email), intent, request));
+  }
+
+  /** A new address replaces the one that is being retried after a shared refusal. */
+  private void stopRetriesAtOldAddress(@Nullable UUID email, RedeliveryRequest request) {
+    if (email != null && request.to() != null) {
+      failedCalls.stopRetries(email);
+    }
   }
 
   private void carryOut(EmailFacts email, Intent intent, RedeliveryRequest request) {

@@ -104,14 +104,15 @@ class PostfixRejectionsIT extends SeveralInstances {
     UUID receipt = OrderPaidRecords.to(topic).paidBy("typo-a@example.com", order);
     GivenRequestedEmail message = message("typo-b@example.com", "Halo", false);
     UUID third = paidBy("typo-c");
-    List<UUID> mistyped = List.of(receipt, message.eventId, third);
+    GivenRequestedEmail fourth = message("typo-d@example.com", "Halo", false);
+    List<UUID> mistyped = List.of(receipt, message.eventId, third, fourth.eventId);
     eventually().until(() -> mistyped.stream().allMatch(this::wasTried));
     awaitSent(List.of(paidBy("budi")));
     eventually().until(() -> mistyped.stream().allMatch(this::isPaused));
     jdbc.sql("update inbox set due_at = now() + interval '1 hour'").update();
     assertThat(operator.get("/orders/" + order).at("/emails/0").toString())
         .contains("refused several recipients", "CORRECT_ADDRESS");
-    assertThat(operator.get("/provider").required("refused").asInt()).isEqualTo(3);
+    assertThat(operator.get("/provider").required("refused").asInt()).isEqualTo(4);
     assertThat(operator.get("/emails?refused=true").required("emails"))
         .map(each -> UUID.fromString(each.required("id").asString()))
         .containsExactlyInAnyOrderElementsOf(mistyped);
@@ -125,8 +126,16 @@ class PostfixRejectionsIT extends SeveralInstances {
             "/orders/" + message.id + "/emails/" + message.eventId + "/send-again",
             Map.of("key", resend, "to", CUSTOMER))
         .expect(200);
+    UUID byCli = UUID.randomUUID();
+    operator
+        .call(
+            "POST",
+            "/orders/" + fourth.id + "/emails",
+            Map.of("key", byCli, "to", CUSTOMER, "reason", "typo"))
+        .expect(200);
 
-    awaitSent(List.of(receipt, resend));
+    awaitSent(List.of(receipt, resend, byCli));
+    assertThat(List.of(message.eventId, fourth.eventId)).noneMatch(this::isRejected);
     operator
         .call("POST", "/waiting-emails/" + third + "/discard", Map.of("reason", "typo"))
         .expect(200);
