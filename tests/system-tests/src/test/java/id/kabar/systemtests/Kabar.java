@@ -1,5 +1,6 @@
 package id.kabar.systemtests;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -300,6 +301,11 @@ final class Kabar implements AutoCloseable {
 
   Figures figures() {
     return HistoryCheck.judge(history()).figures();
+  }
+
+  /** For each idempotency key that the provider has seen, the number of duplicate requests. */
+  Map<String, Integer> repeatsByKey() {
+    return sources.inbox().stream().collect(toMap(Delivery::key, Delivery::repeated, Integer::sum));
   }
 
   private History history() {
