@@ -219,5 +219,6 @@ class OperatorIT extends RunningService {
 
     assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "b4995bc")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api, "c500626")).isEmpty();
   }
 }

@@ -93,7 +93,7 @@ class ReplayItemsIT {
     assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 0 waiting 3 {}");
   }
 
-  /** b4995bc has the same statements as 20ffe7b. Older versions only leave their jobs behind. */
+  /** c500626 cancels a job as 20ffe7b does. Older versions only leave their jobs behind. */
   @ParameterizedTest
   @CsvSource({
     "current, current",
@@ -101,7 +101,8 @@ class ReplayItemsIT {
     "5c86e2f, current",
     "current, 20ffe7b",
     "20ffe7b, current",
-    "20ffe7b, 20ffe7b"
+    "c500626, current",
+    "c500626, 20ffe7b"
   })
   void eitherVersionCancelsTheJobOfEitherVersion(String starts, String cancels) {
     long job = start(starts);
@@ -179,6 +180,7 @@ class ReplayItemsIT {
             .addValue("interval", HOURLY)
             .addValue("kind", "REPLAY")
             .addValue("job", job)
+            .addValue("story", true)
             .addValue("force", false);
     // It is an update in some releases, and a query in others.
     new NamedParameterJdbcTemplate(store.connection)

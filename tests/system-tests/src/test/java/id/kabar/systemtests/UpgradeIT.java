@@ -292,6 +292,7 @@ class UpgradeIT {
     assertTextIsIntact(kabar, "attention1");
     assertHasMetricsOf("95fbc1c", kabar);
     assertHasMetricsOf("b4995bc", kabar);
+    assertHasMetricsOf("c500626", kabar);
   }
 
   private static void assertTextIsIntact(Kabar kabar, String customer) {

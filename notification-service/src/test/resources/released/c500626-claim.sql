@@ -21,7 +21,7 @@ with due as materialized (
         limit :window
         for update skip locked) locked
 ), inspected as materialized (
-    select i.*, size.bytes, p.claim_expires_at, p.last_failed_at,
+    select i.*, size.bytes, p.claim_expires_at, p.last_failed_at, p.unknown_since is not null as outcome_unknown,
            case when p.state in ('SENT', 'ERASED')
                     then 'DUPLICATE'
                 when claim_is_live(p.claim_expires_at, cast(:lifetime as interval))
@@ -52,14 +52,16 @@ with due as materialized (
                      when 'UNTRIED_PROBE' then shut_until is not null and untried_probe_at <= now()
           end
       and exists (select from inspected where status = 'READY' and (:mode = 'PROBE' or last_failed_at is null))
-    returning true
+    -- Timed probes take turns, except in an outage with unknown outcomes, where one email would use up its repeats.
+    returning :mode = 'PROBE' and (refusal is not null or quota or not exists (
+        select from inspected where status = 'READY' and outcome_unknown)) as in_turn
 ), ready as materialized ( -- secret emails and the others take turns, and either may use all turns
     select *,
            2 * row_number() over (partition by secret order by last_failed_at nulls first, due_at)
              - (secret = :secretsTurn)::int as turn -- 1, 3, 5 for the side whose turn it is
     from inspected
     where status = 'READY' and (:mode in ('ACTIVE', 'FALLBACK') or exists (select from probe))
-    order by case when :mode in ('PROBE', 'UNTRIED_PROBE') then last_failed_at end nulls first, turn
+    order by case when not (select in_turn from probe) then last_failed_at end nulls first, turn
     limit :limit
 ), postponed as ( -- so that the next claim does not read them again
     update inbox i
@@ -87,6 +89,6 @@ with due as materialized (
    on c.event = event_id
  order by turn)
 union all
-select status, event_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null
+select status, event_id, order_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null
 from inspected
 where status <> 'READY'
