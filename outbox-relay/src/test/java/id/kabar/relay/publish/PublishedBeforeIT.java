@@ -33,6 +33,7 @@ class PublishedBeforeIT {
     }
 
     // PostgreSQL learns what a session has read when the session ends
+    outbox.relay().disconnect();
     await()
         .until(
             () ->

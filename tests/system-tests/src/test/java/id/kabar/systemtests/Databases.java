@@ -226,6 +226,6 @@ record Databases(Sources sources) {
   }
 
   private JdbcClient jdbc(String database) {
-    return Sessions.of(new Database(database, sources.user(), sources.password()));
+    return new Database(database, sources.user(), sources.password()).client();
   }
 }

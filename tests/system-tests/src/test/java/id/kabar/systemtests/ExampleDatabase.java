@@ -53,7 +53,7 @@ record ExampleDatabase(Database owner, Database reader) {
 
   /** Runs SQL as the shop. */
   JdbcClient.StatementSpec sql(String sql) {
-    return Sessions.of(owner).sql(sql);
+    return owner.client().sql(sql);
   }
 
   int count(String query) {

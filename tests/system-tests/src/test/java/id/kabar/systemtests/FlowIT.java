@@ -181,7 +181,8 @@ class FlowIT {
 
   private static void shortenTheWait(Kabar kabar) {
     Sources sources = kabar.databases().sources();
-    Sessions.of(new Database(sources.notifications(), sources.user(), sources.password()))
+    new Database(sources.notifications(), sources.user(), sources.password())
+        .client()
         .sql(SHORTEN_THE_WAIT)
         .update();
   }

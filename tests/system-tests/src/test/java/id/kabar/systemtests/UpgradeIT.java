@@ -683,7 +683,7 @@ class UpgradeIT {
   }
 
   private static JdbcClient database(LocalStack stack, String name) {
-    return Sessions.of(new Database(stack.postgres().jdbcUrl(name), SUPERUSER, SUPERUSER));
+    return new Database(stack.postgres().jdbcUrl(name), SUPERUSER, SUPERUSER).client();
   }
 
   /**

@@ -6,9 +6,13 @@ import java.sql.SQLException;
 import java.util.List;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** One database, as one role sees it; as a bean, the one that Spring Boot connects to. */
+/**
+ * One database, as one role sees it; as a bean, the one that Spring Boot connects to. Only {@link
+ * #connect()} opens a new session. The other methods reuse connections, so their statements must
+ * leave no open transaction, setting or temporary table.
+ */
 public record Database(String jdbcUrl, String user, String password)
     implements JdbcConnectionDetails {
 
@@ -67,8 +71,20 @@ public record Database(String jdbcUrl, String user, String password)
     return jdbc().queryForList(question, String.class);
   }
 
+  public JdbcClient client() {
+    return JdbcClient.create(jdbc());
+  }
+
+  /**
+   * Closes the idle connections of all roles, before the database is copied or its sessions are
+   * counted.
+   */
+  public void disconnect() {
+    ReusedConnections.closeIdle(jdbcUrl);
+  }
+
   private JdbcTemplate jdbc() {
-    return new JdbcTemplate(new DriverManagerDataSource(jdbcUrl, user, password));
+    return new JdbcTemplate(new ReusedConnections(this));
   }
 
   @Override

@@ -43,7 +43,9 @@ public abstract sealed class TestPostgres permits EmbeddedPostgres, ContainerPos
           case CONTAINERS -> new ContainerPostgres();
         };
     postgres.asSuperuser(Provisioning::roles);
-    postgres.superuser("template1").execute(MANAGED_TEMPLATE);
+    Database template = postgres.superuser("template1");
+    template.execute(MANAGED_TEMPLATE);
+    template.disconnect();
     System.out.println(decision.announce("PostgreSQL", postgres.admin().jdbcUrl()));
     return postgres;
   }
@@ -79,6 +81,7 @@ public abstract sealed class TestPostgres permits EmbeddedPostgres, ContainerPos
 
   /** A new database with the content of one that has no open connection. */
   public Database copyOf(Database original) {
+    original.disconnect();
     String template = original.jdbcUrl().replaceFirst(".*/(\\w+).*", "$1");
     String copy = template + "_" + databases.incrementAndGet();
     admin()

@@ -44,8 +44,10 @@ class DatabaseScriptsIT {
       superuser.execute(
           "create role administrator login createrole createdb password 'administrator'");
       superuser.execute("create role cloud_admin role administrator");
-      new Database(server.jdbcUrl("template1"), superuser.user(), superuser.password())
-          .execute("alter schema public owner to " + schemaOwner);
+      Database template =
+          new Database(server.jdbcUrl("template1"), superuser.user(), superuser.password());
+      template.execute("alter schema public owner to " + schemaOwner);
+      template.disconnect();
 
       run(server, "postgres", "orders.sql");
       run(server, "postgres", "notifications.sql");

@@ -2,10 +2,15 @@ package id.kabar.testservers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SharedPostgresIT {
+
+  private static final String SESSION = "select pg_backend_pid()";
 
   private final TestPostgres postgres = TestPostgres.shared();
 
@@ -40,6 +45,35 @@ class SharedPostgresIT {
     original.execute("delete from mine");
 
     assertThat(copy.texts("select id from mine")).containsExactly("1");
+  }
+
+  @Test
+  void statementsShareASessionUntilTheServerEndsIt() {
+    Database orders = postgres.freshDatabase("orders", "order_service");
+    String session = orders.texts(SESSION).getFirst();
+    assertThat(orders.texts(SESSION)).containsExactly(session);
+
+    postgres.admin().execute("select pg_terminate_backend(" + session + ", 60000)");
+
+    assertThat(orders.texts(SESSION)).hasSize(1).doesNotContain(session);
+  }
+
+  @Test
+  void leastRecentlyUsedSessionIsClosed() {
+    Database admin = postgres.admin();
+    String url = admin.jdbcUrl().replaceFirst("\\?.*", "") + "?ApplicationName=";
+    List<String> sessions =
+        IntStream.rangeClosed(0, ReusedConnections.MAX_IDLE)
+            .mapToObj(number -> new Database(url + number, admin.user(), admin.password()))
+            .map(database -> database.texts(SESSION).getFirst())
+            .toList();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(admin.texts("select pid from pg_stat_activity"))
+                    .doesNotContain(sessions.getFirst())
+                    .contains(sessions.getLast()));
   }
 
   @Test

@@ -281,7 +281,8 @@ class PostgresShopOutboxIT extends LostKeyContract {
   /** For one test: an installed server uses MD5, whose logins are faster. */
   private void useScram() {
     String setPassword = "alter role %1$s password '%1$s'".formatted(ROLE);
-    admin.execute("set password_encryption = 'scram-sha-256'; " + setPassword);
+    admin.execute(
+        "begin; set local password_encryption = 'scram-sha-256'; " + setPassword + "; commit");
     closing(() -> admin.execute(setPassword));
   }
 
