@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ChaosIT {
 
   @Test
+  @OnlyInProof(name = "scripts", coveredBy = "RelayCrashIT")
   void killedRelayHasItsPlaceTakenAndThePaymentsAreMailed(Kabar kabar) throws Exception {
     Run run = chaos(kabar, "kill-relay", "8");
 
@@ -48,6 +49,7 @@ class ChaosIT {
   }
 
   @Test
+  @OnlyInProof(name = "scripts")
   void poisonIsSetAsideAndTheOthersAreMailed(Kabar kabar) throws Exception {
     Run run = chaos(kabar, "poison-event", "5");
 
@@ -56,6 +58,7 @@ class ChaosIT {
   }
 
   @Test
+  @OnlyInProof(name = "scripts", coveredBy = "LaravelExampleIT")
   void paymentsOfAShopThatIsKilledAfterItsCommitAreMailed(Kabar kabar) throws Exception {
     Run run = chaos(kabar, "kill-shop", "3");
 
@@ -115,6 +118,7 @@ class ChaosIT {
   }
 
   @Test
+  @OnlyInProof(name = "scripts", coveredBy = "ChaosIT")
   void checkWaitsForTheCallsThatKabarRepeats(Kabar kabar) throws Exception {
     Run run = chaos(kabar, "email-slow", "2");
 
@@ -162,6 +166,7 @@ class ChaosIT {
   }
 
   @Test
+  @OnlyInProof(name = "scripts")
   void checkNamesAnEmailFromAnotherClientAndHowToRemoveIt(Kabar kabar) throws Exception {
     kabar.rememberEmails();
     kabar
@@ -180,14 +185,14 @@ class ChaosIT {
 
   static Stream<Arguments> effects() {
     return Stream.of(
-            arguments("kill-relay", "events were published while the relay was down"),
-            arguments("orders-db-restart", "requests failed and were retried"),
-            arguments("kafka-restart", "events waited in the outbox"))
-        .limit(Proof.LONG ? Long.MAX_VALUE : 1);
+        arguments("kill-relay", "events were published while the relay was down"),
+        arguments("orders-db-restart", "requests failed and were retried"),
+        arguments("kafka-restart", "events waited in the outbox"));
   }
 
   @ParameterizedTest
   @MethodSource("effects")
+  @OnlyInProof(name = "scripts")
   void scriptFailsIfItsFaultIsLeftOut(String script, String effect, Kabar kabar) throws Exception {
     String withoutFault =
         Files.readString(Script.CHECKOUT.resolve("chaos/" + script))

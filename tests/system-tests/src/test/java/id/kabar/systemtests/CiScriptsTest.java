@@ -167,7 +167,7 @@ class CiScriptsTest {
     String named =
         shell(
                 """
-                grep -rhzoP --include='*IT.java' --exclude-dir=target '@OnlyInProof\\(\\s*name = "\\K[^"]+' . | tr '\\0' '\\n'
+                grep -rhzoP --include='*IT.java' --exclude-dir=target '@OnlyInProof\\(\\s*name = [{]?"\\K[^"]+' . | tr '\\0' '\\n'
                 """)
             .output();
 

@@ -3,6 +3,7 @@ package id.kabar.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.OnlyInProof;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -14,6 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * records.
  */
 @Tag("slow")
+@OnlyInProof(
+    name = {"scenarios", "data-loss"},
+    coveredBy = {"DataLossIT", "BackupRunbookIT"})
 class DataLossScriptsIT {
 
   @AutoClose private static Kabar kabar;

@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A test that runs only in one proof of {@code ./kabar prove}, and in neither tier. */
+/** A test that runs only in a proof of {@code ./kabar prove}, and in neither tier. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("proof")
@@ -15,8 +15,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ProofCondition.class)
 public @interface OnlyInProof {
 
-  /** The proof, as {@code ./kabar prove --list} names it. */
-  String name();
+  /** The proof, as {@code ./kabar prove --list} names it, and any others that select the class. */
+  String[] name();
+
+  /** On a class, the methods that also run in the slow tier. They may be inherited. */
+  String[] except() default {};
 
   /** The cheaper test classes that cover the same code in every CI run. */
   String[] coveredBy() default {};

@@ -12,15 +12,45 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 class OnlyInProofTest {
 
   @ParameterizedTest
-  @CsvSource({"false, , 0", "false, brokers, 0", "true, , 1", "true, brokers, 1", "true, carts, 0"})
+  @CsvSource({
+    "false, , 0",
+    "false, brokers, 0",
+    "true, , 1",
+    "true, brokers, 1",
+    "true, outage, 1",
+    "true, carts, 0"
+  })
   void runsOnlyInItsOwnProof(String prove, @Nullable String name, long started) {
+    TestExecutionSummary summary = run(Example.class, prove, name);
+
+    assertThat(summary.getTestsFoundCount()).isOne();
+    assertThat(summary.getTestsStartedCount()).isEqualTo(started);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 3"})
+  void exceptedMethodAlsoRunsOutsideTheProof(String prove, long started) {
+    assertThat(run(WithException.class, prove, "brokers").getTestsStartedCount())
+        .isEqualTo(started);
+  }
+
+  @Test
+  void exceptionOfAnUnknownMethodFails() {
+    assertThat(run(WithTypo.class, "false", null).getFailures())
+        .singleElement()
+        .satisfies(
+            failure -> assertThat(failure.getException()).hasStackTraceContaining("[frist]"));
+  }
+
+  private static TestExecutionSummary run(Class<?> test, String prove, @Nullable String name) {
     var request =
         LauncherDiscoveryRequestBuilder.request()
-            .selectors(selectClass(Example.class))
+            .selectors(selectClass(test))
             .enableImplicitConfigurationParameters(false)
             .configurationParameter("kabar.prove", prove)
             .configurationParameters(name == null ? Map.of() : Map.of("kabar.prove.name", name));
@@ -32,16 +62,32 @@ class OnlyInProofTest {
                 .enableTestExecutionListenerAutoRegistration(false)
                 .build())
         .execute(request.build(), listener);
-
-    assertThat(listener.getSummary().getTestsFoundCount()).isOne();
-    assertThat(listener.getSummary().getTestsStartedCount()).isEqualTo(started);
+    return listener.getSummary();
   }
 
-  /** The input of the test above. Maven does not run static nested classes. */
+  /** An input of the tests above. Maven does not run static nested classes. */
   static class Example {
 
     @Test
-    @OnlyInProof(name = "brokers")
+    @OnlyInProof(name = {"brokers", "outage"})
     void marked() {}
   }
+
+  abstract static class Contract {
+
+    @Test
+    void first() {}
+
+    @Test
+    void second() {}
+
+    @Test
+    void third() {}
+  }
+
+  @OnlyInProof(name = "brokers", except = "first")
+  static class WithException extends Contract {}
+
+  @OnlyInProof(name = "brokers", except = "frist")
+  static class WithTypo extends Contract {}
 }

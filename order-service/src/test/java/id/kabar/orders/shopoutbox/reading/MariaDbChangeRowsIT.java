@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.reading;
 
 import id.kabar.testservers.Database;
 import id.kabar.testservers.MySqlServer;
+import id.kabar.testservers.OnlyInProof;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -9,6 +10,14 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    coveredBy = "PostgresChangeRowsIT",
+    except = {
+      "correctionsAreRepeatedInTheirOrderAndBeforeNewRows",
+      "erasureBecomesADoneRowWithoutPersonalData",
+      "erasureIsRepeatedAfterEachLossAndSparesLaterOrders"
+    })
 class MariaDbChangeRowsIT extends ChangeRowsContract {
 
   private static MySqlServer server;
