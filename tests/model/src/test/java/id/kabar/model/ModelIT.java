@@ -34,6 +34,12 @@ class ModelIT {
   /** Only after these does it matter what the shop's table has kept. */
   private static final Pattern LOSS = Pattern.compile("LOSE_(SERVER|ORDERS|RESEND)|_BOTH");
 
+  /** These repeat a call under its idempotency key, let keys expire, or have a private subject. */
+  private static final Pattern KEYS =
+      Pattern.compile("SEND_AND_(LOSE_RESPONSE|CRASH)|LOSE_RESEND|WAIT_A_DAY|_PRIVATE");
+
+  private static final boolean PROOF = Boolean.getBoolean("kabar.prove");
+
   private static World world;
 
   @BeforeAll
@@ -47,9 +53,7 @@ class ModelIT {
   }
 
   static LongStream seeds() {
-    String ranges =
-        System.getProperty(
-            "kabar.model.seeds", Boolean.getBoolean("kabar.prove") ? "1-1000" : "1-10");
+    String ranges = System.getProperty("kabar.model.seeds", PROOF ? "1-1000" : "1-10");
     return Stream.of(ranges.split(",", -1))
         .map(each -> each.split("-", 2))
         .flatMapToLong(
@@ -72,10 +76,12 @@ class ModelIT {
   @ParameterizedTest
   @MethodSource("knownSequences")
   void guaranteesHoldInAKnownSequence(String steps) {
-    check(new Variant(false, false), Sequences.parse(steps));
-    check(new Variant(true, true), Sequences.parse(steps));
-    if (LOSS.matcher(steps).find()) {
-      check(new Variant(false, true), Sequences.parse(steps));
+    check(new Variant(false, true), Sequences.parse(steps)); // no key hides a duplicate
+    if (PROOF || KEYS.matcher(steps).find()) {
+      check(new Variant(true, true), Sequences.parse(steps));
+    }
+    if (PROOF || LOSS.matcher(steps).find()) {
+      check(new Variant(false, false), Sequences.parse(steps));
     }
   }
 
