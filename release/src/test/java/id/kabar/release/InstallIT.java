@@ -52,6 +52,9 @@ class InstallIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = "one-server",
+      coveredBy = {"ReadmeIT", "InstallIT"})
   void cloneStartsWithTheFirstCommandOfTheReadme() throws Exception {
     if (!Files.exists(CHECKOUT.resolve(".git"))) {
       String reason = "needs a Git repository: use `git clone` instead of a source archive";

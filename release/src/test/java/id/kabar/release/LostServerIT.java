@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @OnlyInProof(
     name = "one-server",
-    coveredBy = {"RestoreRecoveryTest", "ServerRestoreTest", "ReleasedServerIT"})
+    coveredBy = {"RestoreRecoveryTest", "ServerRestoreTest", "OneServerIT"})
 class LostServerIT extends ServerWithShop {
 
   /** How many emails each address should have by now. */

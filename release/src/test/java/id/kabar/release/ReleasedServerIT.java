@@ -41,13 +41,15 @@ class ReleasedServerIT {
 
   private static final Released LATEST = new Released("0.8.0", "b4995bc");
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
-  static final List<Released> RECENT = List.of(new Released("0.7.0", "95fbc1c"), LATEST);
   static final List<Released> OLDER =
       List.of(
           OLDEST,
           new Released("0.4.0", "20ffe7b"),
           new Released("0.5.0", "33e5667"),
-          new Released("0.6.0", "9aaf265"));
+          new Released("0.6.0", "9aaf265"),
+          new Released("0.7.0", "95fbc1c"));
+
+  static final List<Released> RESTORED = List.of(OLDEST, LATEST);
 
   private static UnpackedRelease release;
   @TempDir private Path folder;
@@ -66,10 +68,9 @@ class ReleasedServerIT {
     release.removeContainersAndImages(folder);
   }
 
-  @ParameterizedTest
-  @FieldSource("RECENT")
-  void upgradeKeepsTheDataAndSendsTheWaitingEmails(Released released) throws IOException {
-    assertUpgrades(released);
+  @Test
+  void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
+    assertUpgrades(LATEST);
   }
 
   @ParameterizedTest
@@ -99,30 +100,21 @@ class ReleasedServerIT {
 
   @Test
   void checkRestoresTheBackupWithoutSettingUpAServer() {
-    for (Released released : List.of(OLDEST, OLDER.getLast())) {
+    for (Released released : RESTORED) {
       assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
           .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
     }
     assertThat(folder).isEmptyDirectory();
   }
 
-  /** All backups have the same entries, and the upgrade's test opens the previous one's dumps. */
-  @Test
-  @Execution(ExecutionMode.SAME_THREAD) // all backups name the same ports
-  void restoreSendsNothingThatMayHaveBeenSent() throws IOException {
-    assertRestores(LATEST);
-  }
-
-  @Test
+  /** All backups have the same entries, and the upgrades open the other versions' dumps. */
+  @ParameterizedTest
+  @FieldSource("RESTORED")
   @OnlyInProof(
       name = "one-server",
-      coveredBy = {"ReleasedServerIT", "UpgradeIT"})
-  @Execution(ExecutionMode.SAME_THREAD)
-  void restoreOfAnOlderVersionSendsNothingThatMayHaveBeenSent() throws IOException {
-    assertRestores(OLDEST);
-  }
-
-  private void assertRestores(Released released) throws IOException {
+      coveredBy = {"OneServerIT", "ReleasedServerIT"})
+  @Execution(ExecutionMode.SAME_THREAD) // all backups name the same ports
+  void restoreSendsNothingThatMayHaveBeenSent(Released released) throws IOException {
     unpackFixtures(released);
 
     String restore = "kabar restore '%s-backup.zip'".formatted(released.fixture());

@@ -74,6 +74,9 @@ class ComposeIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = "containers",
+      coveredBy = {"ComposeIT", "RelayCrashIT", "OutageIT"})
   void everyPaymentIsMailedOnceThoughStubRelayAndBrokerAreKilled() {
     int paidBefore = stack.verdict().figures().payments();
 
