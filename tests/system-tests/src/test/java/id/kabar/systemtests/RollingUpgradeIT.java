@@ -99,6 +99,9 @@ class RollingUpgradeIT {
 
   /** {@link UpgradeIT} covers the messages that wait in the released version's inbox. */
   @Test
+  @OnlyInProof(
+      name = "upgrade",
+      coveredBy = {"RollingUpgradeIT", "UpgradeIT"})
   void eitherVersionSendsTheMessagesOfTheOtherOnceAndUnchanged(@TempDir Path templates)
       throws IOException {
     Path today = Checkout.find().sources();

@@ -104,6 +104,7 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf48e5e04OpensWhole() throws IOException {
     try (Kabar kabar = open("48e5e04")) {
       ServiceClient notifications = kabar.management(Kabar.NOTIFICATION);
@@ -134,6 +135,7 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf56b6b35OpensWhole() throws IOException {
     try (Kabar kabar = open("56b6b35")) {
       resumeAndAssertCommonOrders(kabar, Map.of());
@@ -142,6 +144,7 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf5c86e2fOpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithTemplates("5c86e2f", "5c86e2f"), RENEW_REJECTED_REPORTS)) {
       resumeAndAssertRequestedEmailsAndRows(kabar, Map.of());
@@ -152,6 +155,7 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf20ffe7bOpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("20ffe7b"), RENEW_REJECTED_REPORTS)) {
       resumeAndAssertCancellationsBrandAndSecret(kabar, Map.of());
@@ -162,6 +166,7 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf33e5667OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("33e5667"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
       resumeAndAssertMessagesAndChanges(kabar, Map.of());
@@ -171,6 +176,7 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf9aaf265OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("9aaf265"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
       resumeAndAssertMimeMessages(kabar, Map.of());
@@ -179,9 +185,7 @@ class UpgradeIT {
   }
 
   @Test
-  @OnlyInProof(
-      name = "scenarios",
-      coveredBy = {"UpgradeIT", "ReleasedServerIT"})
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf95fbc1cOpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("95fbc1c"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
       resumeAndAssertMimeMessages(kabar, Map.of());
@@ -191,9 +195,6 @@ class UpgradeIT {
   }
 
   @Test
-  @OnlyInProof(
-      name = "scenarios",
-      coveredBy = {"UpgradeIT", "ReleasedServerIT"})
   void dataOfB4995bcOpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("b4995bc"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
       database(kabar.stack(), "notifications").sql(RENEW_SHARED_REFUSAL).update();
@@ -205,6 +206,9 @@ class UpgradeIT {
       resumeAndAssertMimeMessages(kabar, subjects);
       reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
+      for (String version : List.of("56b6b35", "5c86e2f")) {
+        assertHasMetricsOf(version, kabar);
+      }
       assertExpiredAddressLeadsToTheOrdersRows(kabar);
       assertNextRecipientJoinsTheSharedRefusal(kabar);
     }

@@ -1,0 +1,100 @@
+package id.kabar.systemtests;
+
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.localstack.servers.Folders;
+import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.PostgresServer;
+import id.kabar.testservers.Database;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The migrations keep every row and value in the databases of each released format. {@link
+ * UpgradeIT} also starts the services on them.
+ */
+@Tag("slow")
+class ReleasedDatabasesIT {
+
+  static List<Path> archives() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src/test/resources/released"))) {
+      return files.filter(file -> file.toString().endsWith(".tar.xz")).sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("archives")
+  void migrationsKeepEveryRow(Path archive, @TempDir Path folder) throws IOException {
+    try (InputStream content = Files.newInputStream(archive)) {
+      Folders.unpack(content, folder);
+    }
+    var server =
+        new PostgresServer(
+            folder.resolve("rel/postgres"), Ports.free(), folder.resolve("postgres.log"));
+    server.diesWithThisJvm();
+    server.start();
+    try {
+      assertKeepsRows(server.jdbcUrl("orders"), "order-service", "orders");
+      assertKeepsRows(server.jdbcUrl("notifications"), "notification-service", "processed_event");
+    } finally {
+      server.stop();
+    }
+  }
+
+  private static void assertKeepsRows(String url, String service, String mainTable) {
+    String role = service.replace('-', '_');
+    var database = new Database(url, role, role);
+    Map<String, List<String>> before = rowsByTable(database);
+    assertThat(before.get(mainTable)).isNotEmpty();
+
+    Flyway.configure()
+        .dataSource(url, role, role)
+        .locations(
+            "filesystem:" + Script.CHECKOUT.resolve(service, "src/main/resources/db/migration"))
+        .failOnMissingLocations(true)
+        .placeholders(Map.of("relay_role", "outbox_relay"))
+        .load()
+        .migrate();
+
+    assertThat(before.keySet())
+        .allSatisfy(
+            table ->
+                assertThat(missingFrom(database, table, before.get(table)))
+                    .as("lost or changed rows of " + table)
+                    .isEmpty());
+  }
+
+  private static Map<String, List<String>> rowsByTable(Database database) {
+    return database.texts("select tablename from pg_tables where schemaname = 'public'").stream()
+        .collect(toMap(table -> table, table -> rowsOf(database, table)));
+  }
+
+  /** Without null values, which a migration may fill. */
+  private static List<String> rowsOf(Database database, String table) {
+    String obsolete = table.equals("replay_item") ? "settled_at" : ""; // V172 writes due_at instead
+    return database.texts(
+        "select jsonb_strip_nulls(to_jsonb(t)) - '%s' from %s t".formatted(obsolete, table));
+  }
+
+  private static List<String> missingFrom(Database database, String table, List<String> rows) {
+    return database
+        .client()
+        .sql(
+            "select old.row from unnest(?::jsonb[]) old (row) where not exists (select from %s t where to_jsonb(t) @> old.row)"
+                .formatted(table))
+        .param(rows.toArray(String[]::new))
+        .query(String.class)
+        .list();
+  }
+}
