@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Keeps the classes of {@link RunningKabar} together, because an unused stack still polls, and
- * among them those that connect a shop, which saves starts of order-service. One of JUnit's threads
+ * among them those that connect a shop or count calls, which saves restarts. One of JUnit's threads
  * takes classes from the end of the list, and the other from its beginning.
  */
 final class ClassOrder implements ClassOrderer {
@@ -34,6 +34,7 @@ final class ClassOrder implements ClassOrderer {
                 // It is the last to use their stack.
                 .thenComparing(test -> test.getTestClass() == DataLossScriptsIT.class)
                 .thenComparing(test -> test.isAnnotated(ConnectsAShop.class))
+                .thenComparing(test -> test.isAnnotated(CountsCalls.class))
                 .thenComparingInt(test -> -LONG.indexOf(test.getTestClass()))
                 .thenComparing(ClassDescriptor::getDisplayName));
   }

@@ -1,6 +1,5 @@
 package id.kabar.systemtests;
 
-import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,6 +40,10 @@ final class Kabar implements AutoCloseable {
   static final String RELAY = "outbox-relay";
   static final String NOTIFICATION = "notification-service";
 
+  /** See {@link CountsCalls}. */
+  static final Map<String, String> LONG_PROVIDER_TIMEOUTS =
+      Map.of("EMAIL_CONNECTTIMEOUT", "10s", "EMAIL_TIMEOUT", "20s");
+
   private final LocalStack stack;
   private final Shop shop;
   private final Provider provider;
@@ -53,6 +56,7 @@ final class Kabar implements AutoCloseable {
   private final List<Delivery> forgotten = new ArrayList<>();
 
   private boolean withoutOrderService;
+  private volatile boolean longProviderTimeouts;
 
   /**
    * @param stack a started one
@@ -149,6 +153,18 @@ final class Kabar implements AutoCloseable {
         .inbox()
         .forEach(
             it -> forgotten.add(new Delivery(it.key(), Math.min(1, it.accepted()), it.repeated())));
+  }
+
+  /** Restarts notification-service if it has the other timeouts. */
+  void useLongProviderTimeouts(boolean wanted) {
+    if (wanted != longProviderTimeouts) {
+      longProviderTimeouts = wanted;
+      stack.withEach(
+          Service.NOTIFICATION_SERVICE,
+          _ -> longProviderTimeouts ? LONG_PROVIDER_TIMEOUTS : Map.of());
+      stop(NOTIFICATION);
+      start(NOTIFICATION);
+    }
   }
 
   /** Kills order-service, and lets {@link #heal()} skip it until {@link #requireOrderService()}. */
@@ -301,11 +317,6 @@ final class Kabar implements AutoCloseable {
 
   Figures figures() {
     return HistoryCheck.judge(history()).figures();
-  }
-
-  /** For each idempotency key that the provider has seen, the number of duplicate requests. */
-  Map<String, Integer> repeatsByKey() {
-    return sources.inbox().stream().collect(toMap(Delivery::key, Delivery::repeated, Integer::sum));
   }
 
   private History history() {

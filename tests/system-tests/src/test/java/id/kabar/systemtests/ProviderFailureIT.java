@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * later.
  */
 @ExtendWith(RunningKabar.class)
+@CountsCalls
 @Tag("slow")
 class ProviderFailureIT {
 

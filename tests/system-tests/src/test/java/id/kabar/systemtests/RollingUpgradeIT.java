@@ -112,6 +112,7 @@ class RollingUpgradeIT {
         LocalStack.onFreePorts(Path.of("target", "upgrade-messages"))
             .withOneRelay()
             .with(ORDER_SERVICE, released)
+            .withEach(NOTIFICATION_SERVICE, _ -> Kabar.LONG_PROVIDER_TIMEOUTS)
             .with(NOTIFICATION_SERVICE, "EMAIL_TEMPLATES", templates.toString());
     stack.wipe();
     stack.start();

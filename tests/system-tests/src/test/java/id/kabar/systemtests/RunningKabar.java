@@ -76,6 +76,7 @@ final class RunningKabar
     if (!test.isAnnotationPresent(ConnectsAShop.class)) {
       kabar.requireOrderService();
     }
+    kabar.useLongProviderTimeouts(test.isAnnotationPresent(CountsCalls.class));
     return kabar;
   }
 
@@ -121,6 +122,7 @@ final class RunningKabar
       return start();
     }
     free.requireOrderService();
+    free.useLongProviderTimeouts(false);
     return free;
   }
 

@@ -8,14 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.faulttesting.history.Figures;
 import id.kabar.faulttesting.history.History;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Who is asked to stop in the middle of its work stops soon, and leaves nothing half done. */
 @ExtendWith(RunningKabar.class)
+@CountsCalls
 @Tag("slow")
 class ShutdownIT {
 
@@ -23,14 +22,12 @@ class ShutdownIT {
   void servicesStopWithinTheirGracePeriodsAndNothingIsDoneTwice(Kabar kabar) {
     kabar.scale(NOTIFICATION, 1); // nobody else may read the topic when it is set back
     Figures before = kabar.figures();
-    Map<String, Integer> repeats = new HashMap<>(kabar.repeatsByKey());
+    int accepted = kabar.provider().acceptedInAll();
     kabar.provider().breaks("{\"mode\":\"delay\",\"delayMillis\":400}");
     try (Load load = new Load(kabar.shop(), 10)) {
       Kabar.patiently("an email is being sent")
-          .until(() -> kabar.repeatsByKey().size() > repeats.size());
+          .until(() -> kabar.provider().acceptedInAll() > accepted);
       stop(kabar, load, NOTIFICATION, Duration.ofSeconds(15));
-      // Only these calls depend on the stop. The new process's first ones can time out and repeat.
-      kabar.repeatsByKey().keySet().forEach(key -> repeats.putIfAbsent(key, 0));
       kabar.broker().rewind("notification-service", History.TOPIC); // it reads all of it again
       kabar.stack().instance(NOTIFICATION).launch(); // the next is stopped meanwhile
       stop(kabar, load, RELAY, Duration.ofSeconds(10));
@@ -42,7 +39,7 @@ class ShutdownIT {
 
     kabar.awaitConsumed();
     assertThat(kabar.figures().duplicates()).as("published twice").isEqualTo(before.duplicates());
-    assertThat(kabar.repeatsByKey()).containsAllEntriesOf(repeats);
+    assertThat(kabar.figures().repeatedCalls()).isEqualTo(before.repeatedCalls());
   }
 
   private static void stop(Kabar kabar, Load load, String service, Duration grace) {
