@@ -21,6 +21,7 @@ final class ClassOrder implements ClassOrderer {
           BackupRunbookIT.class,
           ChaosIT.class,
           ReadmeIT.class,
+          RequestedEmailsIT.class,
           UpgradeIT.class,
           DataLossIT.class,
           RollingUpgradeIT.class);
