@@ -42,7 +42,7 @@ final class Pod implements AutoCloseable {
     pod.names(aliases).forEach(alias -> line.addAll(List.of("--network-alias", alias)));
     workload.ports().forEach(port -> line.addAll(List.of("--publish", "127.0.0.1::" + port)));
     line.addAll(pod.rights());
-    line.addAll(pod.resources());
+    line.add(pod.memoryLimit());
     line.addAll(pod.volumes(folder));
     // A pod sends only a few emails. ComposeIT tests the memory limits with the optimizing
     // compiler.
@@ -141,13 +141,10 @@ final class Pod implements AutoCloseable {
     return options;
   }
 
-  private List<String> resources() {
-    JsonNode resources = workload.container().required("resources");
-    String memory = resources.at("/limits/memory").asString();
-    List<String> options = new ArrayList<>();
-    options.add("--memory=" + memory.replace("i", "").toLowerCase(Locale.ROOT));
-    options.add("--cpu-shares=" + workload.milliCpu() * 1024 / 1000);
-    return options;
+  /** The CPU request is omitted: as a weight, it would starve the pod beside other processes. */
+  private String memoryLimit() {
+    String memory = workload.container().requiredAt("/resources/limits/memory").asString();
+    return "--memory=" + memory.replace("i", "").toLowerCase(Locale.ROOT);
   }
 
   private List<String> volumes(Path folder) {

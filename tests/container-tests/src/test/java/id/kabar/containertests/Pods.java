@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.awaitility.core.ConditionTimeoutException;
+import org.testcontainers.containers.ContainerLaunchException;
 
 /** Pods on a network of their own. Closing it removes all of them, and the network. */
 final class Pods implements AutoCloseable {
@@ -68,7 +69,9 @@ final class Pods implements AutoCloseable {
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofSeconds(1)) // each probe starts a Docker client
           .until(() -> pod.passes("startupProbe") && pod.passes("readinessProbe"));
-    } catch (ConditionTimeoutException | AssertionError e) {
+    } catch (ConditionTimeoutException e) { // CI retries a failed start once
+      throw new ContainerLaunchException(e.getMessage() + "\n" + pod.logs(), e);
+    } catch (AssertionError e) {
       throw new AssertionError(e.getMessage() + "\n" + pod.logs(), e);
     }
     assertThat(pod.passes("livenessProbe")).as("%s is alive", workload).isTrue();
