@@ -10,18 +10,23 @@ touch "$results" "$retried" "$durations" "$classes"
 # skip STAGE REASON
 skip() { printf 'SKIPPED\tstage\t%s\t\t%s\n' "$1" "$2" | tee -a "$results"; }
 
+# The machine's busy time, which includes containers and detached servers. Only Linux has it; elsewhere this prints nothing.
+cpu_seconds() { [ ! -r /proc/stat ] || awk -v tick="$(getconf CLK_TCK)" '$1 == "cpu" { print int(($2 + $3 + $4 + $7 + $8) / tick) }' /proc/stat; }
+
 # stage NAME COMMAND…: does nothing after a failure. A failed command counts as one failed test.
 stage() {
-  local name=$1 begin=$SECONDS
+  local name=$1 begin=$SECONDS cpu
+  cpu=$(cpu_seconds)
   current_stage=$name
   shift
   if grep -q '^FAILED' "$results"; then
-    printf '     -  %s (not run)\n' "$name" >>"$durations"
+    printf '     -      -  %s (not run)\n' "$name" >>"$durations"
     return
   fi
   printf '\n=== %s %s\n' "$(date +%T)" "$name"
   "$@" || printf 'FAILED\tstage\t%s\t\texit code %s\n' "$name" $? >>"$results"
-  printf '%3d:%02d  %s\n' $(((SECONDS - begin) / 60)) $(((SECONDS - begin) % 60)) "$name" >>"$durations"
+  [ -z "$cpu" ] || cpu=$(($(cpu_seconds) - cpu))
+  printf '%3d:%02d %6s  %s\n' $(((SECONDS - begin) / 60)) $(((SECONDS - begin) % 60)) "${cpu:--}" "$name" >>"$durations"
 }
 
 reports() { find . -path '*/target/*-reports/TEST-*.xml' "$@"; }
@@ -34,11 +39,13 @@ record_classes() {
 
 slowest_classes() { sort -rn "$classes" | awk -F'\t' 'NR <= 20 { printf "%3d:%02d  %-12s %s\n", $1 / 60, $1 % 60, $2, $3 }'; }
 
-# maven_verify MODULES TESTS OPTION…: writes the outcomes to $scratch/latest. Empty MODULES and TESTS select everything.
+# maven_verify MODULES TESTS OPTION…: writes the outcomes to $scratch/latest. TESTS selects integration tests; if it is empty, all run.
+# Empty MODULES selects all modules, and their unit tests too.
 # Maven continues after a failed test, so that a retryable failure does not skip the modules that depend on it.
 maven_verify() {
   local selection=() code
-  [ -z "$1" ] || selection=(-pl "$1" -am "-Dit.test=$2" -Dsurefire.skip=true -Dfailsafe.failIfNoSpecifiedTests=false)
+  [ -z "$1" ] || selection=(-pl "$1" -am -Dsurefire.skip=true)
+  [ -z "$2" ] || selection+=("-Dit.test=$2" -Dfailsafe.failIfNoSpecifiedTests=false)
   shift 2
   reports -delete
   ./mvnw verify -B -Dmaven.test.failure.ignore "${selection[@]}" "$@" 2>&1 | tee "$scratch/maven.log"
@@ -97,7 +104,7 @@ summary() {
   awk -F'\t' '{ sub(/[(\[{].*/, "", $4); test = $3 "#" $4 }
     NR == FNR { if ($1 != "SKIPPED") { ran[test]; ran[$3 "#"] } next }
     $1 == "SKIPPED" && !(test in ran)' OFS='\t' "$results" "$results" | sort -u -t$'\t' -k3,4 >"$skipped"
-  section 'Duration of each stage, min:s' <"$durations"
+  section 'Each stage: min:s, and CPU seconds of the whole machine' <"$durations"
   slowest_classes | section 'Slowest test classes, min:s; several run at once'
   section 'Skipped' <"$skipped"
   section 'Retried after a failed start or a timeout' <"$retried"

@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, quick, slow, containers, release]
+        stage: [lint, quick, services, system, containers, release]
     uses: ./.github/workflows/stage.yml
     with:
       stage: ${{ matrix.stage }}

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +108,29 @@ class CiScriptsTest {
   }
 
   @Test
+  void slowIsTwoStagesWithTheirCpuSeconds() throws Exception {
+    Run run = shell(IN_AN_ARCHIVE + "echo true >.ci/install-tools; .ci/run slow");
+
+    assertThat(run.output())
+        .containsPattern(
+            ":\\d\\d +%s  services\n +- +-  system \\(not run\\)"
+                .formatted(OS.LINUX.isCurrentOs() ? "\\d+" : "-"));
+  }
+
+  /** Lint fails here, so no later stage installs anything. */
+  @ParameterizedTest
+  @CsvSource({"lint quick, false", "lint slow, true", "lint quick system, true"})
+  void lintInstallsTheToolsOfLaterStages(String stages, boolean installs) throws Exception {
+    Run run =
+        shell(
+            IN_AN_ARCHIVE
+                + "echo 'echo installs ${2:-all}' >.ci/install-tools; echo true >.ci/lint; .ci/run "
+                + stages);
+
+    assertThat(run.output().contains("installs all")).as(run.output()).isEqualTo(installs);
+  }
+
+  @Test
   void summaryListsTheTwentySlowestClasses() throws Exception {
     Run run =
         shell(
@@ -155,7 +179,7 @@ class CiScriptsTest {
   void workflowRunsEveryDefaultStage(String workflow) throws Exception {
     String stages = shell(".ci/run --help | sed -n 's/^Default stages: *//p'").output().strip();
 
-    assertThat(stages).contains("slow").doesNotContain("proofs");
+    assertThat(stages).contains("services system").doesNotContain("proofs");
     assertThat(Script.CHECKOUT.resolve(".github/workflows", workflow))
         .content()
         .contains("stage: [" + stages.replace(" ", ", ") + "]");
@@ -183,7 +207,7 @@ class CiScriptsTest {
     assertThat(run.output()).contains("Java version: 25");
   }
 
-  /** The quick tier omits these modules, and CI's slow stage runs only tagged tests. */
+  /** The quick tier omits these modules, and CI's slow stages run only tagged tests. */
   @ParameterizedTest
   @ValueSource(
       strings = {
