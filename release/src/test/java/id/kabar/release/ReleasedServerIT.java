@@ -100,10 +100,19 @@ class ReleasedServerIT {
 
   @Test
   void checkRestoresTheBackupWithoutSettingUpAServer() {
-    for (Released released : RESTORED) {
-      assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
-          .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
-    }
+    RESTORED.forEach(this::assertCheckRestores);
+  }
+
+  @ParameterizedTest
+  @FieldSource("OLDER")
+  @OnlyInProof(name = "one-server", coveredBy = "ReleasedServerIT")
+  void checkRestoresTheBackupOfAnOlderVersion(Released released) {
+    assertCheckRestores(released);
+  }
+
+  private void assertCheckRestores(Released released) {
+    assertThat(sh("kabar restore --check '%s-backup.zip'".formatted(released.fixture())))
+        .contains("(Kabar " + released.version() + ") restores. Orders: 4.");
     assertThat(folder).isEmptyDirectory();
   }
 
