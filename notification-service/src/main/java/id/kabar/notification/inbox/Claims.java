@@ -151,8 +151,9 @@ public class Claims {
   }
 
   /**
-   * Claims an email that has never failed, while sending is suspended for a failure that may
-   * concern only the emails that got it.
+   * Claims an untried email, while sending is suspended for a failure that may concern only the
+   * emails that got it. An email counts as untried again after its own deferral, or a correction of
+   * its address.
    */
   public List<ClaimedEmail> claimUntriedProbe(ClaimRequest request) {
     List<OffsetDateTime> dueAt =

@@ -57,6 +57,7 @@ public class Results {
       int failures,
       @Nullable Duration delay,
       @Nullable SenderForm senderForm,
+      boolean ownDeferral,
       @JsonUnwrapped @Nullable FailedAttempt attempt) {}
 
   private final QueueStatements statements;
@@ -147,14 +148,22 @@ public class Results {
         results.stream()
             .map(
                 each ->
-                    row(each.email(), each.failures(), each.delay(), each.sender(), each.attempt()))
+                    row(
+                        each.email(),
+                        each.failures(),
+                        each.delay(),
+                        each.sender(),
+                        each.ownDeferral(),
+                        each.attempt()))
             .toList());
   }
 
   /** Releases the claims, and moves the emails from the inbox to the dead letters. */
   public void deadLetter(List<Failed> results) {
     release(
-        results.stream().map(each -> row(each.email(), 0, null, null, each.attempt())).toList());
+        results.stream()
+            .map(each -> row(each.email(), 0, null, null, false, each.attempt()))
+            .toList());
   }
 
   private void release(List<ReleaseRow> rows) {
@@ -172,6 +181,7 @@ public class Results {
       int failures,
       @Nullable Duration delay,
       @Nullable SenderForm senderForm,
+      boolean ownDeferral,
       @Nullable FailedAttempt attempt) {
     return new ReleaseRow(
         email.eventId(),
@@ -180,6 +190,7 @@ public class Results {
         failures,
         delay,
         senderForm,
+        ownDeferral,
         attempt == null
             ? null
             : new FailedAttempt(

@@ -1,7 +1,7 @@
 -- Releases the claims that the caller still holds. An email with a delay is retried, one without becomes a dead letter.
 with result as materialized (
     select * from json_to_recordset(cast(:results as json)) as r (
-        event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval, sender_form text,
+        event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval, sender_form text, own_deferral boolean,
         cause text, reason text, detail text, provider text, provider_status integer, outcome_unknown boolean)
 ), released as (
     update processed_event e
@@ -19,7 +19,11 @@ with result as materialized (
         last_failure = coalesce(r.detail, e.last_failure),
         first_failed_at = case when r.cause is null or r.sender_form is not null then e.first_failed_at else coalesce(e.first_failed_at, now()) end,
         -- An email that changes its sender keeps its turn, also as a probe, so that a fault of the account shows at once.
-        last_failed_at = case when r.cause is null or r.sender_form is not null then e.last_failed_at else now() end
+        last_failed_at = case when r.cause is null or r.sender_form is not null then e.last_failed_at
+                              -- After its own deferral it counts as untried. Its attempts limit the probes that follow.
+                              when r.own_deferral and r.unknown_before is null then null
+                              else now()
+                         end
     from result r
     where e.event_id = any(array(select event_id from result))
       and e.event_id = r.event_id

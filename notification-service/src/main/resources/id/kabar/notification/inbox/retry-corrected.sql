@@ -6,7 +6,7 @@ with refused as materialized (
     where order_id = any(:orders) and copy_of is null and job_id is null
       and exists (select from processed_event p
                   where p.event_id = i.event_id
-                    and (state = 'SENDING' or unknown_since is null and last_failed_at is not null)
+                    and (state = 'SENDING' or unknown_since is null and first_failed_at is not null)
                   offset 0)
 ), locked as materialized (
     select event_id from inbox where event_id = any(array(select event_id from refused)) for update skip locked

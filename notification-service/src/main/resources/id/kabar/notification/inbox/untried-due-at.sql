@@ -1,4 +1,4 @@
--- The due time of an email that has never failed, if one may probe now. A failed email moves to the end of the queue,
+-- The due time of an untried email, if one may probe now. A failed email moves to the end of the queue,
 -- so a backlog is at its head and a new email at its end.
 select due_at
 from ((select event_id, due_at from inbox where due_at <= now() order by due_at limit :window)

@@ -80,18 +80,16 @@ public class RetryPolicy {
     Result result =
         switch (failure.kind()) {
           case RECIPIENT, REJECTED, KEY_CONFLICT -> new Failed(email, attempt);
-          case DEFERRED -> retry(email, attempt, true, deferral);
+          case DEFERRED -> defer(email, attempt, deferral);
           case BUSY -> Retry.notTried(email, backoff);
           case ACCOUNT ->
-              retry(
-                  email,
-                  attempt,
-                  !failure.affectsAll(),
-                  failure.isTemporaryAccountFailure() ? deferral : backoff);
+              failure.isTemporaryAccountFailure()
+                  ? defer(email, attempt, deferral)
+                  : retry(email, attempt, !failure.affectsAll(), backoff);
           case QUOTA ->
               switch (failure.scope()) {
                 case ALL_EMAILS -> retry(email, attempt, false, Duration.ZERO);
-                case THIS_EMAIL -> retry(email, attempt, true, deferral);
+                case THIS_EMAIL -> defer(email, attempt, deferral);
                 case THIS_CALL -> retry(email, attempt, false, deferral);
               };
           case RATE_LIMIT ->
@@ -162,9 +160,9 @@ public class RetryPolicy {
     if (!(result instanceof Retry retry)) {
       return result;
     }
-    Duration pause = Pauses.capped(retryAfter);
+    Duration delay = Durations.max(retry.delay(), Pauses.capped(retryAfter));
     return new Retry(
-        retry.email(), retry.attempt(), retry.failures(), Durations.max(retry.delay(), pause));
+        retry.email(), retry.attempt(), retry.failures(), delay, null, retry.ownDeferral());
   }
 
   /** Decides on an error in Kabar or in a provider's adapter. */
@@ -195,6 +193,13 @@ public class RetryPolicy {
                 Cause.OUTCOME_UNKNOWN, detail, provider.name(), attempt.providerStatus(), true));
       }
     };
+  }
+
+  private Result defer(ClaimedEmail email, FailedAttempt attempt, Duration delay) {
+    Result result = retry(email, attempt, true, delay);
+    return result instanceof Retry retry
+        ? new Retry(email, attempt, retry.failures(), delay, null, /* ownDeferral= */ true)
+        : result;
   }
 
   private Result retry(
