@@ -41,6 +41,13 @@ public class FailedCalls {
   /** Otherwise concurrent failures would not count each other. */
   private static final String LOCK = "select pg_advisory_xact_lock(hashtext('failed_call'))";
 
+  /** An email has no ledger row before its first claim. */
+  private static final String ADD_TO_LEDGER =
+      """
+      select add_waiting_to_ledger(event_id)
+      from (select event_id from inbox where event_id = any(:emails) for update skip locked) waiting
+      """;
+
   private static final String RECORD = SqlFile.read(FailedCalls.class, "record-failed-call.sql");
   private static final String MARK_SHARED = SqlFile.read(FailedCalls.class, "mark-shared.sql");
   private static final String SHARED_FOR = SqlFile.read(FailedCalls.class, "shared-for.sql");
@@ -118,8 +125,17 @@ public class FailedCalls {
     return statements.query(CORRECTED, parameters, (row, _) -> row.getObject(1, UUID.class));
   }
 
-  /** Makes a marked email a dead letter, in the caller's transaction. Any other is unaffected. */
-  public void stopRetries(UUID eventId) {
-    statements.update(STOP, Map.of("event", eventId));
+  /**
+   * Makes a marked email, or the resend that waits in its place, a dead letter, in the caller's
+   * transaction.
+   *
+   * @param emails the original email of one event, and its resends
+   * @return whether one was stopped
+   */
+  public boolean stopRetries(List<UUID> emails) {
+    Map<String, ?> parameters = Map.of("emails", emails.toArray(UUID[]::new));
+    return statements
+        .query(List.of(ADD_TO_LEDGER, STOP), parameters, (row, _) -> row.getBoolean(1))
+        .contains(true);
   }
 }

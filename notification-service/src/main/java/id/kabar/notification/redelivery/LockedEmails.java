@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -55,18 +57,24 @@ class LockedEmails {
 
   /** Runs the action in a transaction; {@code email} is the one whose ledger row it may change. */
   void withEvents(UUID order, @Nullable UUID email, Consumer<List<EmailFacts>> action) {
-    withEvents(order, email, () -> {}, action);
+    withEvents(order, email, _ -> false, action);
   }
 
-  /** The same after a change, which is undone if the action fails. */
+  /**
+   * The same after a change, which returns whether it took effect, and is undone if the action
+   * fails.
+   */
   void withEvents(
-      UUID order, @Nullable UUID email, Runnable change, Consumer<List<EmailFacts>> action) {
+      UUID order,
+      @Nullable UUID email,
+      Predicate<List<EmailFacts>> change,
+      Consumer<List<EmailFacts>> action) {
     run(order, email, orders.activity(order), change, action);
   }
 
   /** The same without a request to order-service. */
   void withoutEvents(UUID order, UUID email, Consumer<List<EmailFacts>> action) {
-    run(order, email, OrderActivity.NONE, () -> {}, action);
+    run(order, email, OrderActivity.NONE, _ -> false, action);
   }
 
   static EmailFacts find(List<EmailFacts> emails, UUID id) {
@@ -80,20 +88,21 @@ class LockedEmails {
       UUID order,
       @Nullable UUID email,
       OrderActivity activity,
-      Runnable change,
+      Predicate<List<EmailFacts>> change,
       Consumer<List<EmailFacts>> action) {
     Map<UUID, List<AttachmentSummary>> attachments =
         activity.events().stream()
             .filter(event -> event.eventId() != null)
             .collect(toMap(OrderEvent::eventId, orders::attachments));
+    Supplier<List<EmailFacts>> read =
+        () -> statuses.facts(activity, queries.of(order, activity.events()), attachments);
     transaction.executeWithoutResult(
         _ -> {
           jdbc.sql(LOCK_EMAIL).param(email).query().listOfRows();
           jdbc.sql(LOCK_REQUESTS).query().singleRow();
           jdbc.sql(LOCK_DEAD_LETTERS).param(order).query().listOfRows();
-          change.run();
-          action.accept(
-              statuses.facts(activity, queries.of(order, activity.events()), attachments));
+          List<EmailFacts> emails = read.get();
+          action.accept(change.test(emails) ? read.get() : emails);
         });
   }
 }

@@ -9,6 +9,7 @@ import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Intent;
 import id.kabar.notification.status.EmailFacts;
+import id.kabar.notification.status.StoredEmail;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -49,7 +50,7 @@ public class Redeliveries {
     locked.withEvents(
         request.order(),
         email,
-        () -> stopRetriesAtOldAddress(email, request),
+        emails -> email != null && stopRetriesAtOldAddress(named(emails, email), request),
         emails ->
             carryOut(
                 email == null ? receipt(emails) : named(emails, email), Intent.RESEND, request));
@@ -60,15 +61,19 @@ public class Redeliveries {
     locked.withEvents(
         request.order(),
         email,
-        () -> stopRetriesAtOldAddress(email, request),
+        emails -> stopRetriesAtOldAddress(LockedEmails.find(emails, email), request),
         emails -> carryOut(LockedEmails.find(emails, email), intent, request));
   }
 
   /** A new address replaces the one that is being retried after a shared refusal. */
-  private void stopRetriesAtOldAddress(@Nullable UUID email, RedeliveryRequest request) {
-    if (email != null && request.to() != null) {
-      failedCalls.stopRetries(email);
+  private boolean stopRetriesAtOldAddress(EmailFacts email, RedeliveryRequest request) {
+    OrderEvent event = email.event();
+    // A repeated request would stop its own resend.
+    if (request.to() == null || event == null || limits.wasCarriedOut(email, request.key())) {
+      return false;
     }
+    return failedCalls.stopRetries(
+        email.records().emailsAbout(event).stream().map(StoredEmail::eventId).toList());
   }
 
   private void carryOut(EmailFacts email, Intent intent, RedeliveryRequest request) {

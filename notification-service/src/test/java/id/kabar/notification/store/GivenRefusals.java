@@ -22,4 +22,17 @@ public final class GivenRefusals {
         .update();
     return event;
   }
+
+  /** The same for an email that is in the inbox. */
+  public static void mark(JdbcClient jdbc, UUID event) {
+    jdbc.sql(
+            """
+        update inbox set due_at = now() + interval '30 minutes' where event_id = :id and add_waiting_to_ledger(event_id);
+        update processed_event set attempts = 1, last_failure = '550 Denied', first_failed_at = now(), last_failed_at = now()
+        where event_id = :id;
+        insert into failed_call (event_id, at, blames_recipient, signature_since, shared_at) values (:id, now(), false, now(), now())
+        """)
+        .param("id", event)
+        .update();
+  }
 }
