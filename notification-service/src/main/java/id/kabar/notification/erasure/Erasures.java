@@ -30,8 +30,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Removes erased customers' personal data from everything that this service stores, and closes
- * their dead letters. Payloads are compared in Java: they may be invalid UTF-8, and PostgreSQL's
- * case folding depends on its locale.
+ * their dead letters and refused emails. Payloads are compared in Java: they may be invalid UTF-8,
+ * and PostgreSQL's case folding depends on its locale.
  */
 @Component
 class Erasures {
@@ -44,6 +44,7 @@ class Erasures {
       SqlFile.read(Erasures.class, "waiting-emails-of-erased-orders.sql");
   private static final String DEAD_LETTERS_OF_ERASED =
       SqlFile.read(Erasures.class, "dead-letters-of-erased-orders.sql");
+  private static final String CLOSE_REFUSED = SqlFile.read(Erasures.class, "close-refused.sql");
 
   private static final UUID LOWEST_ID = new UUID(0, 0);
 
@@ -131,6 +132,7 @@ class Erasures {
 
   private void eraseWaiting(Stored<UUID> email) {
     erasePayload(email, erased -> data.eraseWaiting(email.id(), erased));
+    statements.update(CLOSE_REFUSED, Map.of("event", email.id()));
   }
 
   private void eraseDeadLetter(Stored<Long> deadLetter) {

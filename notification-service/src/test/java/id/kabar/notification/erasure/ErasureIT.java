@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.store.GivenRefusals;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.serviceclient.ServiceClient.Response;
 import id.kabar.support.digest.Sha256;
@@ -62,6 +63,30 @@ class ErasureIT extends RunningService {
     assertThat(PROVIDER.callsFor(waiting)).isZero();
     awaitSent(another);
     assertThat(PROVIDER.callsFor(another)).as("who is called much alike").isEqualTo(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void refusedEmailIsClosedAtOnceOrAfterItsCall() {
+    suspendSending();
+    UUID inFlight = UUID.randomUUID();
+    for (UUID each : List.of(event, inFlight)) {
+      pay(each, UUID.randomUUID());
+      awaitWaiting(each);
+      GivenRefusals.mark(jdbc, each);
+    }
+    String setClaim =
+        "update processed_event set (state, owner, claim_expires_at) = (%s) where event_id = ?";
+    jdbc.sql(setClaim.formatted("'SENDING', 'other', now()")).param(inFlight).update();
+    int refused = get("/provider").required("refused").asInt();
+
+    erase();
+
+    assertThat(get("/provider").required("refused").asInt()).isEqualTo(refused - 1);
+    assertThat(List.of(event, inFlight)).map(this::stateOf).containsExactly("ERASED", "SENDING");
+    jdbc.sql(setClaim.formatted("'UNSENT', null, null")).param(inFlight).update();
+    GivenErasures.reapply(service);
+    eventually().until(() -> stateOf(inFlight), "ERASED"::equals);
   }
 
   @Test
