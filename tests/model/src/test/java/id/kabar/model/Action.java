@@ -107,6 +107,8 @@ enum Action {
    * With the target 2, its reply mentions a limit.
    */
   REACH_LIMIT(Theme.FAILURES, 2),
+  /** {@code kabar order --resend --to}, for an email that waits after a limit. */
+  REDIRECT_REFUSED(Theme.FAILURES, 2),
   SEND_AND_LOSE_RESPONSE(Theme.FAILURES, 3),
   /**
    * The instance is killed after the provider has accepted an email, or with the target 2 a second

@@ -19,13 +19,13 @@ final class Erasures {
   private final World world;
   private final Shop shop;
   private final Entrances entrances;
-  private final Privacy privacy;
+  private final Guarantees guarantees;
 
-  Erasures(World world, Shop shop, Entrances entrances, Privacy privacy) {
+  Erasures(World world, Shop shop, Entrances entrances, Guarantees guarantees) {
     this.world = world;
     this.shop = shop;
     this.entrances = entrances;
-    this.privacy = privacy;
+    this.guarantees = guarantees;
   }
 
   boolean canErase(Customer customer) {
@@ -129,7 +129,19 @@ final class Erasures {
     covered.forEach(each -> each.markRecorded(world.time.instant()));
     covered.forEach(each -> entrances.readErasedRows(each.customer));
     unknown.forEach(Customer::close);
-    covered.forEach(each -> privacy.checkErasure(each, Set.of()));
+    covered.forEach(each -> guarantees.privacy.checkErasure(each, Set.of()));
+    covered.stream().filter(each -> each.is(ERASURE)).forEach(this::checkNotRetried);
+  }
+
+  /** Limit: a claimed email counts as refused until its attempt ends. */
+  private void checkNotRetried(Report erasure) {
+    for (JsonNode email : guarantees.views.list("refused=true")) {
+      EmailName name = guarantees.ledger.nameOf(Views.idOf(email));
+      Guarantee.ERASED_EMAIL_IS_NOT_RETRIED.require(
+          !name.customer().equals(erasure.customer.number)
+              || guarantees.ledger.claimed().contains(name),
+          email::toString);
+    }
   }
 
   /** Another order that has, or has had, the same address. */

@@ -39,6 +39,8 @@ enum Guarantee {
   /** "Handled" closes no email that has arrived, and no report with another error. */
   SUPPORT_CLOSES_ONLY_REJECTIONS,
   CORRECTED_ADDRESS_CAN_BE_TRIED,
+  REFUSED_EMAIL_CAN_BE_REDIRECTED,
+  ERASED_EMAIL_IS_NOT_RETRIED,
   SEARCH_FINDS_CUSTOMER;
 
   /** Ends a run. */

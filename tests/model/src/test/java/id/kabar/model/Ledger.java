@@ -191,6 +191,10 @@ final class Ledger {
     return namesOf("select event_id from processed_event where state = 'SENDING'");
   }
 
+  Set<EmailName> inDoubt() {
+    return namesOf("select event_id from processed_event where unknown_since is not null");
+  }
+
   private Set<EmailName> namesOf(String sql) {
     return ids(sql).stream().map(this::nameOf).collect(toCollection(HashSet::new));
   }

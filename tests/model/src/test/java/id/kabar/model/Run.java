@@ -56,7 +56,7 @@ final class Run {
     support = new Support(world, shop, entrances, guarantees);
     operator = new Operator(world, shop, guarantees);
     restores = new Restores(world, shop, entrances, sender, guarantees);
-    erasures = new Erasures(world, shop, entrances, guarantees.privacy);
+    erasures = new Erasures(world, shop, entrances, guarantees);
     runbook = new Runbook(world, shop, entrances, erasures);
     trace = new Trace(world, shop, guarantees.ledger);
   }
@@ -252,6 +252,7 @@ final class Run {
             .forEach(this::apply);
         sender.sendUnderLimit(step);
       }
+      case REDIRECT_REFUSED -> support.redirectRefused(step);
       case SEND_AND_LOSE_RESPONSE -> sender.send(Response.LOST);
       case SEND_AND_CRASH -> {
         if (step.target() == 2) {

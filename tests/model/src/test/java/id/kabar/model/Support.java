@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -105,11 +106,8 @@ final class Support {
   }
 
   void sendAgainElsewhere(Step step) {
-    Stream<JsonNode> limited =
-        guarantees.views.list("").stream()
-            .filter(each -> each.required("situation").asString().equals("WAITING"))
-            .filter(each -> guarantees.faults.of(nameOf(each)).contains(Faults.Fault.LIMITED));
-    step.pick(Stream.concat(limited, finishedEmails().stream()).toList()).ifPresent(this::redirect);
+    step.pick(Stream.concat(limitedEmails(), finishedEmails().stream()).toList())
+        .ifPresent(this::redirect);
   }
 
   void sendAgainElsewhere(Customer customer) {
@@ -119,14 +117,63 @@ final class Support {
         .ifPresent(this::redirect);
   }
 
+  /**
+   * Counts from the oldest request without an order, so that a repeated step selects its resend.
+   */
+  void redirectRefused(Step step) {
+    List<JsonNode> emails =
+        limitedEmails()
+            .filter(each -> !shop.reportOf(nameOf(each)).customer.hasOrder())
+            .sorted(
+                Comparator.comparing(each -> shop.reports().indexOf(shop.reportOf(nameOf(each)))))
+            .toList();
+    step.pick(emails).ifPresent(email -> redirect(email, address -> resendTo(email, address)));
+  }
+
+  /** As the CLI does, it names the request and not the resend that is waiting. */
+  private boolean resendTo(JsonNode email, String address) {
+    UUID id = Views.idOf(email);
+    EmailName name = nameOf(email);
+    Reply reply =
+        world.notificationService.post(
+            "/orders/" + email.required("orderId").asString() + "/emails",
+            Map.of("reason", "typo", "to", address, "key", newKey()));
+    Guarantee.REFUSED_EMAIL_CAN_BE_REDIRECTED.require(
+        !reply.isProblem("email-under-way")
+            || guarantees.ledger.claimed().contains(name)
+            || guarantees.ledger.inDoubt().contains(name)
+            || guarantees.views.list("refused=true").stream()
+                .map(Views::idOf)
+                .noneMatch(id::equals),
+        email::toString);
+    if (reply.succeeded()) {
+      guarantees.resends.noteSentByPerson(name::equals);
+      if (!world.provider.accepted(name).isEmpty()) {
+        guarantees.duplicates.permitResend(
+            name); // the command requests one more, without a warning
+      }
+    }
+    return reply.succeeded();
+  }
+
+  private Stream<JsonNode> limitedEmails() {
+    return guarantees.views.list("").stream()
+        .filter(each -> each.required("situation").asString().equals("WAITING"))
+        .filter(each -> guarantees.faults.of(nameOf(each)).contains(Faults.Fault.LIMITED));
+  }
+
   private void redirect(JsonNode email) {
+    redirect(email, address -> sendAgain(email, Map.of("to", address)));
+  }
+
+  private void redirect(JsonNode email, Predicate<String> sendTo) {
     if (guarantees.ledger.isCopy(Views.idOf(email))) {
       return; // the page offers no other address for it
     }
     EmailName name = nameOf(email);
     Customer customer = shop.reportOf(name).customer;
     String address = customer.mailbox("once" + customer.redirects.size());
-    if (sendAgain(email, Map.of("to", address))) {
+    if (sendTo.test(address)) {
       customer.redirects.put(address, name);
       customer.rightAddress = Optional.of(address).filter(_ -> !customer.hasOrder());
     }
