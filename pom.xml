@@ -32,6 +32,7 @@
 	</scm>
 
 	<modules>
+		<module>tests/test-environment</module>
 		<module>tools/service-client</module>
 		<module>tools/embedded-servers</module>
 		<module>tests/test-servers</module>
@@ -69,6 +70,8 @@
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<!-- Test JVMs are short-lived and mostly load classes, so these options favor startup time -->
 		<test.jvm.options>-Xshare:auto -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
+		<!-- These only silence the JVM's warnings about test-environment -->
+		<test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.access>
 		<project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
 		<!-- One version for the clients and the embedded broker; below 4.2 an expired batch may reach the wrong topic (CVE-2026-35554) -->
@@ -447,7 +450,7 @@
 					<configuration>
 						<!-- unit tests alone: on the second run of the integration tests, on containers -->
 						<skip>${surefire.skip}</skip>
-						<argLine>${test.jvm.options} @{coverage.agent}</argLine>
+						<argLine>${test.jvm.options} ${test.jvm.access} @{coverage.agent}</argLine>
 						<trimStackTrace>false</trimStackTrace>
 						<systemPropertyVariables>
 							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
@@ -460,7 +463,7 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-failsafe-plugin</artifactId>
 					<configuration>
-						<argLine>${test.jvm.options} @{coverage.agent}</argLine>
+						<argLine>${test.jvm.options} ${test.jvm.access} @{coverage.agent}</argLine>
 						<trimStackTrace>false</trimStackTrace>
 						<systemPropertyVariables>
 							<kabar.test-servers>${kabar.test-servers}</kabar.test-servers>
@@ -599,6 +602,23 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- No test sees the shell's settings. test-environment cannot depend on itself, so its test is in test-servers -->
+			<id>module-with-tests</id>
+			<activation>
+				<file>
+					<exists>${basedir}/src/test/java</exists>
+				</file>
+			</activation>
+			<dependencies>
+				<dependency>
+					<groupId>id.kabar</groupId>
+					<artifactId>test-environment</artifactId>
+					<version>${project.version}</version>
+					<scope>test</scope>
+				</dependency>
+			</dependencies>
+		</profile>
 		<profile>
 			<!-- Both tiers. An integration test that is selected by name runs whatever its tier -->
 			<id>all</id>
