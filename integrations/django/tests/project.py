@@ -1,4 +1,4 @@
-"""Sets up a Django project on DATABASE_URL, with the settings of the backend's README."""
+"""Sets up a Django project on KABAR_TEST_DATABASE_URL, with the settings of the backend's README."""
 
 import os
 import re
@@ -18,6 +18,7 @@ DATE = "Sat, 14 Mar 2026 10:15:00 +0700"
 HAS_MAILERS = django.VERSION >= (6, 1) and "WITHOUT_MAILERS" not in os.environ
 IN_MEMORY = "django.core.mail.backends.locmem.EmailBackend"
 SQLITE = {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}
+KEPT_VARIABLES = "PATH|HOME|TMPDIR|TERM|LANG|(LC_|LD_|DYLD_|SSL_CERT_|PYTHON|KABAR_TEST_).*|SHOP_(FOLDER|ORDERS|STAFF)"
 
 
 def readme_block(marker: str) -> str:
@@ -38,11 +39,21 @@ def readme_settings() -> dict[str, Any]:
     return {name: value for name, value in values.items() if name.isupper()}
 
 
+def remove_shell_settings() -> None:
+    """A variable such as PGHOSTADDR or PGSERVICE would direct the driver to another server."""
+    for name in list(os.environ):
+        if not re.fullmatch(KEPT_VARIABLES, name):
+            del os.environ[name]
+
+
 def set_up() -> None:
+    remove_shell_settings()
     pymysql.install_as_MySQLdb()  # conda-forge's mysqlclient cannot log in to MariaDB
-    url = urlsplit(os.environ.get("DATABASE_URL", ""))
+    url = urlsplit(os.environ.get("KABAR_TEST_DATABASE_URL", ""))
     if url.scheme not in ("postgresql", "mysql"):
-        raise SystemExit("Set DATABASE_URL to a scratch database: postgresql://USER:PASSWORD@HOST/NAME, or mysql://...")
+        raise SystemExit(
+            "Set KABAR_TEST_DATABASE_URL to a scratch database: postgresql://USER:PASSWORD@HOST/NAME, or mysql://..."
+        )
     database = {
         "ENGINE": f"django.db.backends.{url.scheme}",
         "HOST": url.hostname,

@@ -1,6 +1,6 @@
 <?php
 
-// Boots a Laravel application on DATABASE_URL.
+// Boots a Laravel application on KABAR_TEST_DATABASE_URL.
 
 declare(strict_types=1);
 
@@ -36,7 +36,7 @@ $app->instance('config', new Repository([
         'default' => 'shop',
         'migrations' => 'migrations',
         'connections' => [
-            'shop' => ['url' => getenv('DATABASE_URL'), 'prefix' => ''],
+            'shop' => ['url' => getenv('KABAR_TEST_DATABASE_URL'), 'prefix' => ''],
             'sqlite' => ['driver' => 'sqlite', 'database' => ':memory:', 'prefix' => 'shop_'],
         ],
     ],

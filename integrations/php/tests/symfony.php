@@ -1,6 +1,6 @@
 <?php
 
-// Boots a Symfony application on DATABASE_URL, and returns its container.
+// Boots a Symfony application on KABAR_TEST_DATABASE_URL, and returns its container.
 
 declare(strict_types=1);
 
@@ -63,7 +63,7 @@ $kernel = new class ('prod', false) extends Kernel {
             $container->register(TemplateLabels::class);
             // As DoctrineBundle does, which Debian does not have
             $drivers = ['mysql' => 'pdo_mysql', 'postgresql' => 'pdo_pgsql'];
-            $url = (new DsnParser($drivers))->parse(getenv('DATABASE_URL'));
+            $url = (new DsnParser($drivers))->parse(getenv('KABAR_TEST_DATABASE_URL'));
             $container->register('doctrine.dbal.default_connection', Connection::class)
                 ->setFactory([DriverManager::class, 'getConnection'])->addArgument($url)->setPublic(true);
             $container->setAlias('app.mailer', 'mailer')->setPublic(true);

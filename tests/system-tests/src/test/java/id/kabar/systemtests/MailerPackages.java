@@ -63,7 +63,7 @@ record MailerPackages(Path folder) {
         caches.toString(),
         "TMPDIR",
         caches.toString(),
-        "DATABASE_URL",
+        "KABAR_TEST_DATABASE_URL",
         databaseUrl);
   }
 
