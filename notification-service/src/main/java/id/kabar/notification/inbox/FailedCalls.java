@@ -41,11 +41,17 @@ public class FailedCalls {
   /** Otherwise concurrent failures would not count each other. */
   private static final String LOCK = "select pg_advisory_xact_lock(hashtext('failed_call'))";
 
-  /** An email has no ledger row before its first claim. */
+  /**
+   * An email has no ledger row before its first claim. Inserting one that exists would wait for the
+   * writer of its result, which locks the inbox second.
+   */
   private static final String ADD_TO_LEDGER =
       """
       select add_waiting_to_ledger(event_id)
-      from (select event_id from inbox where event_id = any(:emails) for update skip locked) waiting
+      from (select event_id from inbox i
+            where event_id = any(:emails)
+              and not exists (select from processed_event where event_id = i.event_id offset 0)
+            for update skip locked) waiting
       """;
 
   private static final String RECORD = SqlFile.read(FailedCalls.class, "record-failed-call.sql");

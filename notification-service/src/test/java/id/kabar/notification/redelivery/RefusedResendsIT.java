@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** A refused email without an order has been redirected once, and that resend is waiting. */
 @Tag("slow")
@@ -102,6 +105,24 @@ class RefusedResendsIT extends RunningService {
     redirect(second).expect(409);
 
     assertThat(waiting()).containsExactly(first);
+  }
+
+  /** The writer locks the inbox row next, so a wait for it could deadlock. */
+  @Test
+  void redirectDoesNotWaitForTheWriterOfAResult(
+      @Autowired PlatformTransactionManager transactions) {
+    GivenRefusals.mark(jdbc, first);
+    ageResends();
+
+    new TransactionTemplate(transactions)
+        .executeWithoutResult(
+            _ -> {
+              jdbc.sql("update processed_event set state = state where event_id = ?")
+                  .param(first)
+                  .update();
+
+              resend(Map.of("to", "b@example.com", "reason", "typo")).expect(409);
+            });
   }
 
   @Test
