@@ -206,7 +206,7 @@ class UpgradeIT {
       resumeAndAssertMimeMessages(kabar, subjects);
       reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
-      for (String version : List.of("56b6b35", "5c86e2f")) {
+      for (String version : List.of("48e5e04", "56b6b35", "5c86e2f")) {
         assertHasMetricsOf(version, kabar);
       }
       assertExpiredAddressLeadsToTheOrdersRows(kabar);
