@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.ServiceWithShortTimeouts;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.Instant;
 import java.util.List;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +26,9 @@ class ReadinessIT extends ServiceWithShortTimeouts {
 
   @Autowired KafkaListenerEndpointRegistry listeners;
   @Autowired MeterRegistry meters;
+  @Autowired ListenersHealth indicator;
+  @Autowired ConsumerProgress consumers;
+  @Autowired Topics topics;
 
   @Autowired
   @Qualifier("sendLoop")
@@ -38,28 +41,42 @@ class ReadinessIT extends ServiceWithShortTimeouts {
     eventually().until(this::isCounted);
     activateSending();
 
-    assertThat(health("readiness")).isEqualTo(200);
-    assertThat(stuck()).isLessThan(3);
+    eventually().until(() -> stuck() == 0 && health("readiness") == 200);
 
     jdbc.sql("update inbox set due_at = now()").update();
     events.forEach(this::awaitSent);
   }
 
+  /** A busy machine may really send nothing for the stall timeout. Only that permits a 503. */
   @Test
   void aBacklogIsNotStuckWhileItsEmailsAreSent() {
     PROVIDER.acceptsAfter(Duration.ofMillis(500));
     List<UUID> events = waitingForAnHour(100);
     eventually().until(this::isCounted);
+    eventually()
+        .until(() -> consumers.read().values().stream().allMatch(it -> it.next() >= it.end()));
+    eventually().until(topics::unread, Duration::isZero);
+    Instant suspended = Instant.now();
+    indicator.sample();
     activateSending();
 
-    Set<Integer> answers = new HashSet<>();
+    var lastSeenWaiting = new TreeMap<Integer, Instant>();
     eventually()
         .until(
             () -> {
-              answers.add(health("readiness"));
-              return events.stream().allMatch(event -> stateOf(event).equals("SENT"));
+              Instant now = Instant.now();
+              int waiting = events.size() - sentOf(events);
+              lastSeenWaiting.put(waiting, now);
+              // Skips the latest result, which the service counts only after its commit.
+              Instant progress =
+                  lastSeenWaiting.values().stream().skip(2).findFirst().orElse(suspended);
+              if (health("readiness") != 200) {
+                assertThat(Duration.between(progress, Instant.now()))
+                    .as("time without progress")
+                    .isGreaterThanOrEqualTo(settings.listener().stallTimeout());
+              }
+              return waiting == 0;
             });
-    assertThat(answers).containsExactly(200);
   }
 
   @Test
@@ -68,7 +85,7 @@ class ReadinessIT extends ServiceWithShortTimeouts {
     UUID event = records().paid();
     try {
       eventually().until(() -> health("readiness") == 503);
-      assertThat(stuck()).isGreaterThanOrEqualTo(3);
+      assertThat(eventually().until(this::stuck, Double::isFinite)).isGreaterThanOrEqualTo(3);
     } finally {
       sender.start();
     }
@@ -103,6 +120,14 @@ class ReadinessIT extends ServiceWithShortTimeouts {
       eventually().until(() -> jdbc.sql(sql).param(event).update() == 1);
     }
     return events;
+  }
+
+  private int sentOf(List<UUID> events) {
+    return jdbc.sql(
+            "select count(*) from processed_event where state = 'SENT' and event_id in (:events)")
+        .param("events", events)
+        .query(Integer.class)
+        .single();
   }
 
   private boolean isCounted() {

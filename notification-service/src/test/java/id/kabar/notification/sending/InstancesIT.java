@@ -10,7 +10,7 @@ import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.TestKafka;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,8 +21,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class InstancesIT extends SeveralInstances {
 
-  /** Calls that may take so long leave an email little time to wait for its turn. */
-  private static final String[] SETTINGS = {"email.rate-limit=40", "email.timeout=4s"};
+  /** The tests count calls, so a busy machine must not cause a timeout. */
+  private static final String[] SETTINGS = {
+    "email.rate-limit=40", "email.connect-timeout=20s", "email.timeout=30s"
+  };
 
   private ServiceClient one;
   private ServiceClient other;
@@ -49,29 +51,33 @@ class InstancesIT extends SeveralInstances {
 
   @Test
   void togetherTheyKeepTheRateLimit() {
+    Instant start = Instant.now(); // the first call itself may arrive late
     List<UUID> events = pay(300);
     awaitSent(events);
     List<Instant> calls = PROVIDER.all().stream().map(InstancesIT::at).sorted().toList();
     assertThat(calls).hasSize(events.size());
-    assertThat(Duration.between(calls.getFirst(), calls.getLast()))
-        .isBetween(Duration.ofMillis(7_200), Duration.ofSeconds(25));
+    assertThat(Duration.between(start, calls.getLast()))
+        .isBetween(Duration.ofMillis(7_400), Duration.ofSeconds(25));
   }
 
   @Test
   void bothKeepAPauseThatTheProviderRequestedWithoutSpendingAttempts() {
-    PROVIDER.asksForAPause(429, "5");
-    List<UUID> events = pay(40);
-    eventually().until(() -> PROVIDER.calls() > 0);
-    Instant told =
-        PROVIDER.all().stream().map(InstancesIT::at).min(Comparator.naturalOrder()).get();
-    // both may have been about to call when the first received the response
-    Instant knownToAll = told.plusSeconds(3);
-    await().until(() -> Instant.now().isAfter(knownToAll));
+    Instant start = Instant.now();
+    PROVIDER.asksForAPause(429, "240");
+    List<UUID> events = new ArrayList<>(pay(20));
+    eventually().until(() -> isSuspended(one, "THROTTLED") && isSuspended(other, "THROTTLED"));
+    assertThat(jdbc.sql("select throttled_until from provider").query(Instant.class).single())
+        .isBetween(start.plusSeconds(239), Instant.now().plusSeconds(241));
     PROVIDER.accepts();
+
+    List<UUID> later = pay(20); // calls for the earlier emails may still be in flight
+    events.addAll(later);
+    await()
+        .during(Duration.ofSeconds(2))
+        .until(() -> later.stream().allMatch(event -> PROVIDER.callsFor(event) == 0));
+
+    eventually().until(() -> endPause() == 0); // a late response starts it again
     awaitSent(events);
-    assertThat(PROVIDER.all())
-        .extracting(InstancesIT::at)
-        .noneMatch(call -> call.isAfter(knownToAll) && call.isBefore(told.plusSeconds(5)));
     assertThat(jdbc.sql("select count(*) from dead_letter").query(Integer.class).single()).isZero();
   }
 
@@ -79,7 +85,7 @@ class InstancesIT extends SeveralInstances {
   void anOperatorsPauseHoldsForBoth() {
     assertThat(one.call("POST", "/provider/pause", "{}").status()).isEqualTo(400);
     one.post("/provider/pause", "{\"reason\":\"they move\"}");
-    await().atMost(Duration.ofSeconds(5)).until(() -> isPaused(other)); // it polls twice a second
+    eventually().until(() -> isSuspended(other, "MANUAL"));
     List<UUID> events = pay(30);
     await().during(Duration.ofSeconds(1)).until(() -> PROVIDER.calls() == 0);
     assertThat(other.call("GET", "/actuator/health/readiness", null).status()).isEqualTo(200);
@@ -89,8 +95,16 @@ class InstancesIT extends SeveralInstances {
     assertThat(one.get("/provider").toString()).contains("they move", "they have moved");
   }
 
-  private static boolean isPaused(ServiceClient operator) {
-    return operator.call("GET", "/actuator/health", null).text().contains("MANUAL since");
+  /** As if its time had passed; returns the number of emails that still wait. */
+  private int endPause() {
+    jdbc.sql("update provider set throttled_until = now() where throttled_until > now()").update();
+    jdbc.sql("update inbox set due_at = now() where due_at > now() + interval '2 minutes'")
+        .update();
+    return jdbc.sql("select count(*) from inbox").query(Integer.class).single();
+  }
+
+  private static boolean isSuspended(ServiceClient operator, String reason) {
+    return operator.call("GET", "/actuator/health", null).text().contains(reason + " since");
   }
 
   private static Instant at(LoggedRequest call) {

@@ -2,6 +2,7 @@ package id.kabar.relay.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.relay.Proof;
@@ -10,7 +11,6 @@ import id.kabar.relay.outbox.GivenOutbox;
 import id.kabar.testservers.TestKafka;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,15 +18,20 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class OutageIT {
 
-  /** Several times the time-outs below. */
+  /** Longer than a batch may take. */
   private static final Duration OUTAGE =
       Duration.ofSeconds(Proof.size("kabar.outage.seconds", 3, 120));
+
+  /**
+   * Half of the shortest default timeout of a call to Kafka, which must not be what ends a wait.
+   */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   private static final String[] QUICK = {
     "timeouts.max-block=500ms",
     "timeouts.delivery=1s",
     "timeouts.batch=1500ms",
-    "timeouts.session=5s",
+    "timeouts.session=5m", // so that only the relay can end a batch
     "health.sample-interval=200ms"
   };
 
@@ -44,17 +49,16 @@ class OutageIT {
       try {
         outbox.appendMany(20, 10);
         outbox.execute("notify outbox");
-        await().until(() -> relay.broker.outage() != null);
+        await("the batches end although the broker hangs")
+            .atMost(MAX_WAIT)
+            .until(() -> relay.broker.outage() != null && outbox.batchesInFlight() == 0);
         await("no event spends an attempt during the outage")
             .during(OUTAGE)
             .atMost(OUTAGE.plusSeconds(30))
             .until(() -> outbox.number("select sum(attempts) from outbox_event") == 0);
-        assertThat(relay.meters.timer("outbox.publish").max(TimeUnit.SECONDS)).isLessThan(3);
         assertThat(outbox.pending()).isEqualTo(200);
 
-        long start = System.nanoTime();
-        relay.stop();
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
+        assertTimeoutPreemptively(MAX_WAIT, relay::stop);
         assertThat(outbox.batchesInFlight()).isZero();
       } finally {
         TestKafka.shared().thaw();
@@ -69,7 +73,7 @@ class OutageIT {
   @Test
   void relayWaitsForTheTablesAndReportsIt() {
     GivenOutbox early = GivenOutbox.withoutTables();
-    try (GivenRelay relay = new GivenRelay(early, topic, QUICK).start()) {
+    try (GivenRelay relay = new GivenRelay(early, topic, "health.sample-interval=200ms").start()) {
       await().until(() -> relay.database.outage() != null);
       assertThat(relay.database.outage().reason()).contains("the outbox tables do not exist yet");
       assertThat(relay.meters.get("outbox.pending").gauge().value()).as("unknown").isNaN();

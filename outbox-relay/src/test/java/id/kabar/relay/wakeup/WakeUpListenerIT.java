@@ -116,19 +116,23 @@ class WakeUpListenerIT {
     }
   }
 
-  /** A lower bound on the time, so a slow machine cannot fail it. */
+  /**
+   * A lower bound on the time, so a slow machine cannot fail it. A second worker could back off
+   * later than the first.
+   */
   @Test
   void idleRelayBacksOffToItsMaximumPollInterval() {
-    try (GivenRelay relay = new GivenRelay(outbox, topic, "poll.max-interval=250ms").start()) {
+    try (GivenRelay relay =
+        new GivenRelay(outbox, topic, "poll.max-interval=250ms", "workers=1").start()) {
       outbox.append("a");
       outbox.awaitPublished();
       Timer polls = relay.meters.timer("outbox.claim");
-      long backedOff = polls.count() + 12; // each of two workers doubles 20 ms four times
+      long backedOff = polls.count() + 6; // the worker doubles 20 ms four times
       await().until(() -> polls.count() >= backedOff);
 
       long start = System.nanoTime();
       long before = polls.count();
-      await().until(() -> polls.count() >= before + 12);
+      await().until(() -> polls.count() >= before + 6);
 
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
       assertThat(relay.watermarks.starts().wantTransaction()).isFalse();
