@@ -49,18 +49,44 @@ class EventTopics {
    * @throws org.apache.kafka.common.KafkaException if some could not be read
    */
   void read(Instant from, Reader reader) {
-    var options = new Properties();
-    options.setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-    options.setProperty(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "100");
     for (String topic : List.of(settings.topics().orderPaid(), settings.topics().orderEvents())) {
-      try (var consumer =
-          consumers.createConsumer(settings.listener().group(), null, "-restore", options)) {
-        readToEnd(consumer, seek(consumer, topic, from), reader);
+      try (var consumer = open("-restore")) {
+        Map<TopicPartition, Long> ends = seek(consumer, topic, from);
+        for (var records = next(consumer, ends);
+            !records.isEmpty();
+            records = next(consumer, ends)) {
+          reader.accept(records);
+        }
       } catch (TopicAuthorizationException e) {
         // A missing permission must not suspend the emails of the other topic permanently.
         log.warn("Skipped topic {} in the search for lost events: {}", topic, e.getMessage());
       }
     }
+  }
+
+  /**
+   * Whether a listener that continues at these offsets would receive a record. It receives no
+   * transaction markers and, with {@code read_committed}, no open or aborted transactions.
+   *
+   * @throws org.apache.kafka.common.KafkaException if the partitions could not be read
+   */
+  boolean hasRecords(Map<TopicPartition, Long> from) {
+    try (var consumer = open("-check")) {
+      consumer.assign(from.keySet());
+      Map<TopicPartition, Long> ends = consumer.endOffsets(from.keySet(), TIMEOUT);
+      // A restored log can end before the offset. The listener then starts at its beginning.
+      from.forEach(
+          (partition, offset) ->
+              consumer.seek(partition, offset > ends.getOrDefault(partition, 0L) ? 0 : offset));
+      return !next(consumer, ends).isEmpty();
+    }
+  }
+
+  private Consumer<byte[], byte @Nullable []> open(String clientIdSuffix) {
+    var options = new Properties();
+    options.setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+    options.setProperty(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "100");
+    return consumers.createConsumer(settings.listener().group(), null, clientIdSuffix, options);
   }
 
   /** Returns the end offsets of the partitions that have records since that time. */
@@ -86,18 +112,20 @@ class EventTopics {
     return consumer.endOffsets(starts.keySet(), TIMEOUT);
   }
 
-  private static void readToEnd(
-      Consumer<byte[], byte @Nullable []> consumer, Map<TopicPartition, Long> ends, Reader reader) {
-    long progressAt = System.nanoTime();
+  /** Returns the next records, or none once the consumer has reached these ends. */
+  private static List<ConsumerRecord<byte[], byte @Nullable []>> next(
+      Consumer<byte[], byte @Nullable []> consumer, Map<TopicPartition, Long> ends) {
+    long start = System.nanoTime();
     while (ends.entrySet().stream()
         .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
       var records = consumer.poll(Duration.ofMillis(200));
       if (!records.isEmpty()) {
-        reader.accept(StreamSupport.stream(records.spliterator(), false).toList());
-        progressAt = System.nanoTime();
-      } else if (System.nanoTime() - progressAt > TIMEOUT.toNanos()) {
+        return StreamSupport.stream(records.spliterator(), false).toList();
+      }
+      if (System.nanoTime() - start > TIMEOUT.toNanos()) {
         throw new TimeoutException("Kafka did not return the records of " + ends.keySet());
       }
     }
+    return List.of();
   }
 }

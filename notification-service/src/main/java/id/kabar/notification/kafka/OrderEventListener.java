@@ -46,6 +46,7 @@ class OrderEventListener extends AbstractConsumerSeekAware {
   private final DeadLetters deadLetters;
   private final ObservationRegistry observations;
   private final Set<String> rewinding = ConcurrentHashMap.newKeySet();
+  private final Set<String> everAssigned = ConcurrentHashMap.newKeySet();
   private final Map<String, Long> batchStarts = new ConcurrentHashMap<>();
 
   OrderEventListener(
@@ -139,10 +140,16 @@ class OrderEventListener extends AbstractConsumerSeekAware {
     rewinding.remove(topic);
   }
 
+  /** Whether this process has ever owned a partition of the topic. */
+  boolean wasAssigned(String topic) {
+    return everAssigned.contains(topic);
+  }
+
   @Override
   public void onPartitionsAssigned(
       Map<TopicPartition, Long> assignments, ConsumerSeekCallback callback) {
     super.onPartitionsAssigned(assignments, callback);
+    assignments.keySet().forEach(partition -> everAssigned.add(partition.topic()));
     rewind(callback, assignments.keySet(), rewinding);
   }
 

@@ -32,6 +32,7 @@ public class Topics {
   Topics(
       NotificationSettings settings,
       TopicAdmin admin,
+      EventTopics records,
       KafkaListenerEndpointRegistry containers,
       OrderEventListener listener,
       DeadLetterTopic deadLetterTopic) {
@@ -39,8 +40,8 @@ public class Topics {
     this.admin = admin;
     this.containers = containers;
     this.deadLetterTopic = deadLetterTopic;
-    this.payments = new TopicMonitor(names.orderPaid(), admin, listener);
-    this.otherEvents = new TopicMonitor(names.orderEvents(), admin, listener);
+    this.payments = new TopicMonitor(names.orderPaid(), admin, records, listener);
+    this.otherEvents = new TopicMonitor(names.orderEvents(), admin, records, listener);
   }
 
   @Scheduled(fixedDelayString = "${notification.listener.check-interval:10s}")

@@ -10,13 +10,21 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The topic comes last: with events in it, and with as many partitions as its owner wants. */
 @Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
 class StartIT extends SeveralInstances {
 
+  private final String absent = "Topic " + topic + " does not exist";
+  private final String recreated = "Topic " + topic + " is new";
+
   @Test
-  void anInstanceThatStartsBeforeBrokerAndTopicReadsAllThatIsInTheTopic() throws Exception {
+  void anInstanceThatStartsBeforeBrokerAndTopicReadsAllThatIsInTheTopic(CapturedOutput log)
+      throws Exception {
     ServiceClient instance;
     TestKafka.shared().stop();
     try {
@@ -37,6 +45,44 @@ class StartIT extends SeveralInstances {
 
     awaitSent(pay(20));
     eventually().until(() -> partitionsOf(topic + ".DLT") == 5);
+    awaitOffsets(20);
+    assertThat(log).containsOnlyOnce(absent).doesNotContain(recreated);
+
+    rewindsAfterADeletion(log);
+    readsAllAfterADeletionWhileStopped();
+  }
+
+  private void rewindsAfterADeletion(CapturedOutput log) throws Exception {
+    int before = log.getOut().length();
+    deleteTopic();
+    eventually().until(() -> log.getOut().substring(before).contains(absent));
+    TestKafka.shared().createTopic(topic, 5);
+
+    awaitSent(pay(30));
+    eventually().until(() -> log.getOut().contains(recreated));
+  }
+
+  private void readsAllAfterADeletionWhileStopped() throws Exception {
+    awaitOffsets(30);
+    instances.removeLast().close();
+    deleteTopic();
+    start();
+    TestKafka.shared().createTopic(topic, 5);
+
+    awaitSent(pay(40));
+  }
+
+  private void awaitOffsets(long sum) {
+    TopicAdmin admin = instances.getLast().getBean(TopicAdmin.class);
+    eventually()
+        .until(
+            () -> admin.committed("group-" + topic).values().stream().reduce(0L, Long::sum) >= sum);
+  }
+
+  private void deleteTopic() throws Exception {
+    try (Admin admin = TestKafka.shared().admin()) {
+      admin.deleteTopics(List.of(topic)).all().get();
+    }
   }
 
   /** However long ago it started: no event waits for it. */
