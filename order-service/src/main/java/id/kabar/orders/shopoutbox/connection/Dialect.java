@@ -50,6 +50,7 @@ enum Dialect {
           "allowPublicKeyRetrieval", "true")); // for MySQL's default authentication without TLS
 
   final String keyQuery;
+  final String dueIndexQuery;
   private final String begin;
   private final String now;
   private final String epochMillis;
@@ -68,6 +69,7 @@ enum Dialect {
       Map<String, String> driverDefaults) {
     this.begin = compact("begin-" + fileSuffix);
     this.keyQuery = compact("key-" + fileSuffix);
+    this.dueIndexQuery = compact("due-index-" + fileSuffix);
     this.now = now;
     this.epochMillis = epochMillis;
     this.ascii = ascii;
@@ -75,7 +77,7 @@ enum Dialect {
     this.driverDefaults = driverDefaults;
   }
 
-  /** These statements are also sent to an idle shop. */
+  /** Most of these statements are also sent to an idle shop. */
   private static String compact(String file) {
     return SqlFile.read(Dialect.class, file).replaceAll("(?m)--.*\\R|^ +", "");
   }

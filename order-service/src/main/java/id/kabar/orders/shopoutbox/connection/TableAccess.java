@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 
-/** Finds what no statement fails on: rows hidden from Kabar, and rows open to everyone. */
+/** Finds what no statement fails on: rows hidden from Kabar or open to everyone, and full scans. */
 public record TableAccess(ShopConnection shop, Dialect dialect) {
 
   private record Policies(String role, boolean unconditional, boolean usable) {
@@ -25,7 +25,11 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
   }
 
   public List<Finding> warnings() {
-    return Stream.of(limitingPolicies(), publicGrants(), missingNumbering().or(this::missingInsert))
+    return Stream.of(
+            limitingPolicies(),
+            publicGrants(),
+            missingNumbering().or(this::missingInsert),
+            missingIndex())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -63,6 +67,16 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
                 "Kabar may not insert into kabar_outbox, so a restore loses support's corrections and erasures.",
                 "As an administrator of the shop's database, run: grant insert on kabar_outbox to "
                     + texts(role).getFirst()));
+  }
+
+  private Optional<Finding> missingIndex() {
+    return texts(dialect.dueIndexQuery).stream()
+        .findFirst()
+        .map(
+            statement ->
+                Finding.warning(
+                    "kabar_outbox has no usable index on (status, due_ms, id), normally named kabar_outbox_due, so Kabar may scan the whole table several times a second.",
+                    "As the table's owner, run: " + statement));
   }
 
   private Optional<Policies> policies() {

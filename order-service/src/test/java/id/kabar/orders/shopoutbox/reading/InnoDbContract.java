@@ -74,6 +74,14 @@ abstract class InnoDbContract extends LostKeyContract {
   }
 
   @Test
+  void dueIndexThatIsDisabledDoesNotCount() {
+    String disabled = product() == MySqlServer.Product.MARIADB ? "ignored" : "invisible";
+    shop.execute("alter table kabar_outbox alter index kabar_outbox_due " + disabled);
+
+    createDueIndexAsAdvised();
+  }
+
+  @Test
   void readerDoctorAndMetricsShareOneCountOfHandshakes() {
     Database untrusted = at("127.0.0.1", "ssl-mode=VERIFY_IDENTITY");
     ReadingInstance reader = reader(untrusted);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import java.io.IOException;
@@ -14,9 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Adds the tables whose ids may not identify their rows, and the documented repair. */
+/**
+ * Adds the tables whose ids may not identify their rows, or that lack an index, and their repair.
+ */
 abstract class LostKeyContract extends ShopOutboxContract {
 
   private static final String RUNBOOK = "lost-key.md";
@@ -284,6 +288,42 @@ abstract class LostKeyContract extends ShopOutboxContract {
     insertAt(1, 2, "refund", REFUND);
 
     assertIsReported();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          other            | status, due_ms, id            | true  | true
+          other            | status, due_ms, id, waited_ms | true  | true
+          other            | status, due_ms desc, id desc  | true  | true
+          other            | status, due_ms                | false | true
+          other            | status, due_ms desc, id       | false | false
+          other            | status, due_ms, waited_ms     | false | false
+          other            | due_ms, status, id            | false | false
+          kabar_outbox_due | status                        | false | false
+          """)
+  void dueIndexIsRecognizedByItsColumns(
+      String name, String columns, boolean onPostgres, boolean onInnoDb) {
+    shop.execute("drop index kabar_outbox_due" + (isPostgres() ? "" : " on kabar_outbox"));
+    shop.execute("create index %s on kabar_outbox (%s)".formatted(name, columns));
+
+    if (!(isPostgres() ? onPostgres : onInnoDb)) {
+      assertThat(createDueIndexAsAdvised().contains("concurrently")).isEqualTo(isPostgres());
+    }
+    assertThat(doctor(kabar).toString()).contains("is usable");
+  }
+
+  /** Returns the statement. */
+  String createDueIndexAsAdvised() {
+    List<Finding> findings = doctor(kabar);
+    assertThat(findings).extracting(Finding::severity).containsExactly(Severity.WARNING);
+    String statement =
+        findings.toString().replaceFirst(".*kabar_outbox_due.* run: (.*id\\)).*", "$1");
+    shop.execute(statement);
+    assertThat(doctor(kabar).toString()).contains("is usable");
+    return statement;
   }
 
   private void assertIsReported() {

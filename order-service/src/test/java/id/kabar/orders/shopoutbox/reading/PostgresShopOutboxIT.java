@@ -1,6 +1,7 @@
 package id.kabar.orders.shopoutbox.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.operators.diagnostics.Finding;
@@ -52,6 +53,51 @@ class PostgresShopOutboxIT extends LostKeyContract {
             "select datname from pg_database where datname in ('shop_latin1', 'shop_sql_ascii', 'shop_win1252')")
         .forEach(name -> admin.execute("drop database " + name + " with (force)"));
     admin.execute("drop role " + ROLE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "(status, due_ms, id) where status = 'done'",
+        "(status, due_ms) include (id)",
+        "using brin (status, due_ms, id)"
+      })
+  void dueIndexMustSortAllRows(String other) {
+    shop.execute("drop index kabar_outbox_due; create index on kabar_outbox " + other);
+
+    assertThat(createDueIndexAsAdvised())
+        .isEqualTo(
+            "create index concurrently kabar_outbox_due on kabar_outbox (status, due_ms, id)");
+  }
+
+  @Test
+  void dueIndexWhoseBuildFailedDoesNotCount() {
+    insert("payment", "A", PAID);
+    shop.execute("drop index kabar_outbox_due");
+    assertThatThrownBy(
+            () ->
+                shop.execute(
+                    "create index concurrently kabar_outbox_due on kabar_outbox (status, due_ms, id, (1 / due_ms))"))
+        .hasStackTraceContaining("division by zero");
+
+    createDueIndexAsAdvised();
+  }
+
+  @Test
+  void dueIndexIsNeededOnEachPartition() {
+    administer(
+        """
+        alter table kabar_outbox rename to plain;
+        create table kabar_outbox (like plain including defaults including identity, primary key (id)) partition by range (id);
+        drop table plain;
+        create table early partition of kabar_outbox for values from (0) to (100);
+        create index on early (status, due_ms, id)
+        """);
+    administer("grant select, insert, update, delete on kabar_outbox to " + ROLE);
+    assertThat(doctor(kabar).toString()).contains("is usable");
+
+    administer("create table late partition of kabar_outbox default");
+    createDueIndexAsAdvised();
   }
 
   @ParameterizedTest
