@@ -39,10 +39,10 @@ jobs:
     with:
       stage: prove:${{ matrix.proof }}
 
-  # The README's first commands, on Apple silicon.
+  # The README's first commands and the quick tier, on Apple silicon.
   macos:
     runs-on: macos-15
-    timeout-minutes: 30
+    timeout-minutes: 45
     defaults:
       run:
         shell: bash
@@ -64,6 +64,7 @@ jobs:
           ./kabar check --on local --all-mailed --payments 2 # with the test order of `up`
           curl --fail --silent --show-error 'localhost:8089/__admin/inbox?address=sari@example.com' | grep -o INV/2026/0042
       - run: ./kabar down
+      - run: ./mvnw --batch-mode --fail-at-end verify
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
@@ -71,5 +72,7 @@ jobs:
           path: |
             .kabar/logs
             target/kabar-build.log
+            **/target/*-reports
+            **/target/server-logs
           include-hidden-files: true
           retention-days: 7

@@ -7,7 +7,6 @@ import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** TCP ports of this machine, and who listens on them, as far as this user may see it. */
 public final class Ports {
@@ -23,6 +23,11 @@ public final class Ports {
   private static final Path PROC = Path.of("/proc");
   private static final boolean LINUX = Files.exists(PROC.resolve("net/tcp"));
   private static final String LISTEN = "0A";
+  private static final List<InetAddress> LOOPBACK =
+      Stream.of("127.0.0.1", "::1")
+          .map(InetAddress::ofLiteral)
+          .filter(address -> canBind(new InetSocketAddress(address, 0))) // IPv6 may be disabled
+          .toList();
 
   private Ports() {}
 
@@ -68,12 +73,19 @@ public final class Ports {
     return holdsAny(process.pid(), listening(port));
   }
 
-  /** Whether nobody listens on the port, on any address of this machine. */
+  /** Whether no process listens on the port at localhost; on Linux, at any address. */
   public static boolean isFree(int port) {
-    // On every address: a listener on any one of them would take a part of the calls.
-    try (ServerSocket socket = new ServerSocket()) {
+    // macOS allows binding the wildcard address beside a listener on loopback, and vice versa.
+    return canBind(new InetSocketAddress(port))
+        && LOOPBACK.stream().allMatch(address -> canBind(new InetSocketAddress(address, port)));
+  }
+
+  // Without listening: a process that this JVM is starting briefly inherits the socket, and a
+  // listener would then make the next attempt fail.
+  private static boolean canBind(InetSocketAddress address) {
+    try (Socket socket = new Socket()) {
       socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(port));
+      socket.bind(address);
       return true;
     } catch (IOException e) {
       return false;

@@ -3,16 +3,20 @@ package id.kabar.localstack.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("a process that another test is starting briefly holds the sockets of this JVM")
 class PortsTest {
@@ -27,6 +31,17 @@ class PortsTest {
           .hasMessage(
               "Port %s, which Kafka needs, is already in use by process %s (java)."
                   .formatted(port, ProcessHandle.current().pid()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", "::1"})
+  void listenerOnOneLoopbackAddressTakesThePort(String literal) throws IOException {
+    InetAddress address = InetAddress.ofLiteral(literal);
+    assumeThat(NetworkInterface.getByInetAddress(address)).as("needs " + literal).isNotNull();
+
+    try (var socket = new ServerSocket(Ports.free(), 1, address)) {
+      assertThat(Ports.isFree(socket.getLocalPort())).isFalse();
     }
   }
 
