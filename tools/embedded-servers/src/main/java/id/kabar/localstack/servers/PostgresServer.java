@@ -100,15 +100,16 @@ public class PostgresServer extends ServerProcess {
   }
 
   // Each of PostgreSQL's processes works in the data folder; they hold its shared memory, which a
-  // new server refuses.
+  // new server refuses. A user's shell or editor may work there too.
   private List<OsProcess> workersInDataFolder() throws IOException {
     Path folder = Files.exists(data) ? data.toRealPath() : data;
     return ProcessHandle.allProcesses()
         .filter(
             process -> {
               try {
-                Path cwd = Path.of("/proc", Long.toString(process.pid()), "cwd");
-                return Files.readSymbolicLink(cwd).equals(folder);
+                Path proc = Path.of("/proc", Long.toString(process.pid()));
+                return Files.readSymbolicLink(proc.resolve("cwd")).equals(folder)
+                    && Files.readString(proc.resolve("comm")).strip().equals("postgres");
               } catch (IOException e) {
                 return false; // another user's, gone meanwhile, or no Linux
               }

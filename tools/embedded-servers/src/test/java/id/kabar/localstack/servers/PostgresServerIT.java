@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.serviceclient.ServerFailed;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,6 +45,20 @@ class PostgresServerIT {
       assertThat(succeeds(next, "select 1")).isTrue();
     } finally {
       next.kill();
+    }
+  }
+
+  @Test
+  void shellInTheDataFolderSurvivesThePreparationOfAStart() throws IOException {
+    Path data = Files.createDirectory(home.resolve("data"));
+    Files.createFile(data.resolve("PG_VERSION"));
+    Process shell = new ProcessBuilder("sh").directory(data.toFile()).start();
+    try {
+      server(Ports.free()).prepare();
+
+      assertThat(OsProcess.find(shell.pid())).isPresent();
+    } finally {
+      shell.destroy();
     }
   }
 
