@@ -131,10 +131,7 @@ public final class LocalStack implements AutoCloseable {
 
   /** Takes charge of what other commands have started. */
   public void adoptOthers() {
-    StackState state = StackState.read(folder.state());
-    if (state.runs()) { // else it ended with its machine, for instance
-      state.processes().forEach(this::adopt);
-    }
+    folder.instancesIfRunning().forEach(this::adopt);
   }
 
   /** Starts one of each, and two relays. Returns when all are ready; if one fails, none is left. */

@@ -2,7 +2,9 @@ package id.kabar.localstack;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.localstack.StackState.Remembered;
 import id.kabar.localstack.servers.Folders;
+import id.kabar.localstack.servers.OsProcess;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
@@ -12,6 +14,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -54,6 +57,24 @@ public record StackFolder(Path home) {
 
   Path state() {
     return home.resolve("stack.json");
+  }
+
+  /** None if the stack has ended, as after a reboot, or if this is only a copy of its folder. */
+  List<Remembered> instancesIfRunning() {
+    StackState state = StackState.read(state());
+    boolean runs = state.anyRunning().filter(it -> !belongsToAnotherFolder(it)).isPresent();
+    return runs ? state.processes() : List.of();
+  }
+
+  /** The open {@link #log} of a process follows its folder when that is moved, but not a copy. */
+  private boolean belongsToAnotherFolder(Remembered instance) {
+    return instance
+        .process()
+        .flatMap(OsProcess::output)
+        .map(log -> new StackFolder(log.resolveSibling("..")))
+        .filter(owner -> StackState.read(owner.state()).processes().contains(instance))
+        .filter(owner -> !with("", folder -> Files.isSameFile(folder, owner.home())))
+        .isPresent();
   }
 
   /** What ran has been stopped. */

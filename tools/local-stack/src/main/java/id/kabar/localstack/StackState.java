@@ -79,8 +79,8 @@ record StackState(List<Remembered> processes) {
     }
   }
 
-  /** Whether any of the processes is still there. */
-  boolean runs() {
-    return processes.stream().anyMatch(each -> each.process().isPresent());
+  /** One of the instances whose process still exists. */
+  Optional<Remembered> anyRunning() {
+    return processes.stream().filter(each -> each.process().isPresent()).findFirst();
   }
 }

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  */
 public record OsProcess(ProcessHandle handle) {
 
+  private static final boolean LINUX = Files.exists(Path.of("/proc/self"));
+
   // Of /proc/PID/stat, counted from the field behind the name, which may hold anything.
   private static final int STATE = 0;
   private static final int START_TICKS = 19;
@@ -91,6 +93,24 @@ public record OsProcess(ProcessHandle handle) {
     return kilobytes * 1024;
   }
 
+  /** The current path of its standard output; empty if the system does not show it. */
+  public Optional<Path> output() {
+    String pid = Long.toString(pid());
+    try {
+      if (LINUX) {
+        return Optional.of(Files.readSymbolicLink(Path.of("/proc", pid, "fd/1")));
+      }
+      return Programs.run(List.of("lsof", "-nP", "-a", "-p", pid, "-d", "1", "-Fn"))
+          .output()
+          .lines()
+          .filter(line -> line.startsWith("n/"))
+          .map(line -> Path.of(line.substring(1)))
+          .findFirst();
+    } catch (IOException e) {
+      return Optional.empty(); // another user's process, or gone meanwhile
+    }
+  }
+
   /** The ids of the process and of all it has started. */
   public List<Long> pids() {
     return tree().stream().map(ProcessHandle::pid).toList();
@@ -145,7 +165,7 @@ public record OsProcess(ProcessHandle handle) {
    */
   private List<String> status() {
     try {
-      if (Files.exists(Path.of("/proc/self"))) {
+      if (LINUX) {
         String stat = Files.readString(Path.of("/proc", Long.toString(pid()), "stat"));
         return List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
       }
