@@ -12,6 +12,7 @@ import id.kabar.oneserver.cli.EntryPoint;
 import id.kabar.oneserver.cli.ServerCli;
 import id.kabar.operatorcli.OperatorCli;
 import id.kabar.serviceclient.ServerFailed;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,7 +28,10 @@ public final class Kabar {
 
   private Kabar() {}
 
-  public static void main(String[] args) {
+  public static void main(String[] args) throws IOException {
+    if (EntryPoint.isArchiving()) {
+      ArchiveTraining.run();
+    }
     System.exit(EntryPoint.run(commandLine(System.getenv(), args), args));
   }
 

@@ -32,7 +32,7 @@ public final class EntryPoint {
 
   /** Runs the process's only command, and returns its exit code. */
   public static int run(CommandLine kabar, String[] args) {
-    if (Boolean.getBoolean("kabar.archiving")) {
+    if (isArchiving()) {
       loadCommonClasses();
     }
     IExecutionStrategy strategy = kabar.getExecutionStrategy();
@@ -44,7 +44,11 @@ public final class EntryPoint {
     return kabar.execute(args);
   }
 
-  /** For the class archive that the script kabar creates from a run of {@code --help}. */
+  /** Whether this is the run of {@code --help} whose classes the script kabar archives. */
+  public static boolean isArchiving() {
+    return Boolean.getBoolean("kabar.archiving");
+  }
+
   private static void loadCommonClasses() {
     @SuppressWarnings("UnusedVariable") // Jackson reads them
     record Sample(String name, List<Integer> numbers, Instant at) {}
