@@ -34,6 +34,8 @@ set -euf
 
 # Added for Kabar: on JDK 25, Maven compiles in its own JVM instead of starting two compilers per module.
 if jdk=$("$(dirname "$0")/kabar" --java-home 2>/dev/null); then export JAVA_HOME="$jdk"; fi
+# Added for Kabar: removes the JVM options with which Maven or the tests would not start. The images are built without that script.
+if [ -x "$(dirname "$0")/kabar" ]; then eval "$("$(dirname "$0")/kabar" --maven-environment)"; fi
 
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
@@ -98,6 +100,13 @@ verbose() { :; }
 die() {
   printf %s\\n "$1" >&2
   exit 1
+}
+
+# Added for Kabar
+download_failed() {
+  die "Failed to download Maven from $distributionUrl ($1). MVNW_VERBOSE=true shows details.
+If your network blocks that address, set https_proxy, or set MVNW_REPOURL to the URL of a mirror of Maven Central.
+Maven needs the same proxy or mirror in ~/.m2/settings.xml."
 }
 
 trim() {
@@ -196,10 +205,10 @@ esac
 
 if [ -z "${MVNW_USERNAME-}" ] && command -v wget >/dev/null; then
   verbose "Found wget ... using wget"
-  wget ${__MVNW_QUIET_WGET:+"$__MVNW_QUIET_WGET"} "$distributionUrl" -O "$TMP_DOWNLOAD_DIR/$distributionUrlName" || die "wget: Failed to fetch $distributionUrl"
+  wget -T 60 -t 2 ${__MVNW_QUIET_WGET:+"$__MVNW_QUIET_WGET"} "$distributionUrl" -O "$TMP_DOWNLOAD_DIR/$distributionUrlName" || download_failed "wget exited with $?"
 elif [ -z "${MVNW_USERNAME-}" ] && command -v curl >/dev/null; then
   verbose "Found curl ... using curl"
-  curl ${__MVNW_QUIET_CURL:+"$__MVNW_QUIET_CURL"} -f -L -o "$TMP_DOWNLOAD_DIR/$distributionUrlName" "$distributionUrl" || die "curl: Failed to fetch $distributionUrl"
+  curl ${__MVNW_QUIET_CURL:+"$__MVNW_QUIET_CURL"} -f -L -o "$TMP_DOWNLOAD_DIR/$distributionUrlName" "$distributionUrl" || download_failed "curl exited with $?"
 elif set_java_home; then
   verbose "Falling back to use Java to download"
   javaSource="$TMP_DOWNLOAD_DIR/Downloader.java"
@@ -222,7 +231,7 @@ elif set_java_home; then
   verbose " - Compiling Downloader.java ..."
   "$(native_path "$JAVACCMD")" "$(native_path "$javaSource")" || die "Failed to compile Downloader.java"
   verbose " - Running Downloader.java ..."
-  "$(native_path "$JAVACMD")" -cp "$(native_path "$TMP_DOWNLOAD_DIR")" Downloader "$distributionUrl" "$(native_path "$targetZip")"
+  "$(native_path "$JAVACMD")" -cp "$(native_path "$TMP_DOWNLOAD_DIR")" Downloader "$distributionUrl" "$(native_path "$targetZip")" || download_failed "java exited with $?"
 fi
 
 # If specified, validate the SHA-256 sum of the Maven distribution zip file
@@ -254,9 +263,9 @@ fi
 
 # unzip and move
 if command -v unzip >/dev/null; then
-  unzip ${__MVNW_QUIET_UNZIP:+"$__MVNW_QUIET_UNZIP"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -d "$TMP_DOWNLOAD_DIR" || die "failed to unzip"
+  unzip ${__MVNW_QUIET_UNZIP:+"$__MVNW_QUIET_UNZIP"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -d "$TMP_DOWNLOAD_DIR" || download_failed "failed to unzip it"
 else
-  tar xzf${__MVNW_QUIET_TAR:+"$__MVNW_QUIET_TAR"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -C "$TMP_DOWNLOAD_DIR" || die "failed to untar"
+  tar xzf${__MVNW_QUIET_TAR:+"$__MVNW_QUIET_TAR"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -C "$TMP_DOWNLOAD_DIR" || download_failed "failed to untar it"
 fi
 
 # Find the actual extracted directory name (handles snapshots where filename != directory name)

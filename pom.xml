@@ -520,7 +520,7 @@
 						<execution>
 							<!-- For modules that are started from plain jars -->
 							<id>lib</id>
-							<phase>package</phase>
+							<phase>prepare-package</phase> <!-- before the jar, from which ./kabar concludes that the build has finished -->
 							<goals>
 								<goal>copy-dependencies</goal>
 							</goals>

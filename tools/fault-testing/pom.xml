@@ -62,13 +62,6 @@
 
 	<build>
 		<plugins>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-jar-plugin</artifactId>
-				<configuration>
-					<forceCreation>true</forceCreation> <!-- ./kabar renews its class archive when this jar is newer -->
-				</configuration>
-			</plugin>
 			<plugin> <!-- ./kabar starts from plain jars: no unpacking, and the broker gets a class path of its own -->
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-dependency-plugin</artifactId>

@@ -6,10 +6,31 @@ own_libraries='service-client embedded-servers operator-cli one-server local-sta
 parts='email-stub order-service outbox-relay notification-service'
 baselines='tools/outgrow tools/benchmarks/simple' # what only `bench` starts, beside the parts
 
-# A part is stale if its jar is missing, or a source is newer than both its jar and our last build of it.
+# An interrupted build can leave a jar without the record that ends a zip file. Each jar is read once.
+has_truncated_jar() { # a module's folder target
+  for file in "$1"/*.jar "$1"/lib/*.jar; do
+    [ -f "$file" ] && [ ! "$1/jars-checked" -nt "$file" ] || continue
+    case $(tail -c 1024 "$file" | LC_ALL=C tr -c 'PK\005\006' . | tr '\005\006' 56) in *PK56*) ;; *) return 0 ;; esac
+  done
+  touch "$1/jars-checked" 2>/dev/null || true # the folder may be missing or read-only
+  return 1
+}
+
+is_built() { # a module's jar, which Maven writes after its libraries
+  [ -f "$1" ] && ! has_truncated_jar "${1%/*}"
+}
+
+remove_interrupted_builds() { # Maven would consider their jars up to date
+  for pom in "$checkout"/*/pom.xml "$checkout"/libraries/*/pom.xml "$checkout"/tests/*/pom.xml "$checkout"/tools/*/pom.xml "$checkout"/tools/*/*/pom.xml; do
+    target=${pom%/*}/target
+    if has_truncated_jar "$target"; then rm -rf "$target"/*.jar "${target:?}/lib"; fi
+  done
+}
+
+# A part is stale if it is not built, or a source is newer than both its jar and our last build of it.
 stale() {
   case $1 in tools/benchmarks/*) built=$checkout/$1/target/benchmark-${1##*/}.jar ;; *) built=$checkout/$1/target/${1##*/}.jar ;; esac
-  [ -f "$built" ] || return 0
+  is_built "$built" || return 0
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
   modules="$1 libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers"
@@ -32,13 +53,14 @@ build() {
   log=$checkout/target/kabar-build.log
   mkdir -p "$checkout/target"
   printf 'Building %s; the first build takes a few minutes. Log: %s\n' "$*" "$log" >&2
+  remove_interrupted_builds
   (
     cd "$checkout"
     # The tests of a part need test-servers to be built; they themselves are neither compiled nor run here.
     ./mvnw -B -Pall -pl "$modules" -am -Dmaven.test.skip=true -Dsurefire.skip=true package && echo built >"$log.done" || rm -f "$log.done"
   ) 2>&1 | tee "$log" | name_modules >&2
   if [ ! -f "$log.done" ]; then
-    grep '^\[ERROR\]' "$log" | head -n 20 >&2 || true
+    grep -m 20 '^\[ERROR\]' "$log" >&2 || tail -n 20 "$log" >&2 # no such line if Maven did not start
     fail "the build failed; see $log"
   fi
   rm -f "$log.done"
@@ -88,8 +110,13 @@ before_java() {
     printf '%s\n' "$found"
     exit
   fi
+  if [ "$*" = --maven-environment ]; then # for mvnw
+    # shellcheck disable=SC2086 # a list of words
+    without_conflicting_options $jvm_variables MAVEN_OPTS
+    exit
+  fi
   if requests_help "$@"; then
-    if [ ! -f "$jar" ]; then
+    if ! is_built "$jar"; then
       print_commands
       exit
     fi
@@ -108,7 +135,7 @@ remove_other_versions() {
 
 build_what_is_stale() {
   needed=''
-  if [ ! -f "$jar" ]; then needed=$cli; fi
+  is_built "$jar" || needed=$cli
   if needs_current_cli "$@" && stale "$cli"; then needed=$cli; fi
   if starts_services "$@"; then
     case " $* " in *' bench '*) parts="$parts $baselines tools/benchmarks" ;; esac

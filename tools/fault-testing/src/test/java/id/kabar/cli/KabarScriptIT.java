@@ -4,7 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpHandlers;
+import com.sun.net.httpserver.HttpServer;
+import id.kabar.serviceclient.Programs;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,6 +18,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +35,9 @@ class KabarScriptIT {
   private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
 
   private static final String BUILD = "the build was started";
+
+  private static final String ARCHIVE =
+      "kabar-%s.jsa".formatted(System.getProperty("java.version"));
 
   @TempDir private Path folder;
 
@@ -188,8 +198,7 @@ class KabarScriptIT {
       String command, String module, boolean rebuilt) throws Exception {
     Path checkout = checkout("pulled");
     Path target = Files.createDirectories(checkout.resolve("tools", module, "target"));
-    Files.setLastModifiedTime(
-        Files.createFile(target.resolve(module + ".jar")), FileTime.fromMillis(0));
+    Files.setLastModifiedTime(emptyJar(target.resolve(module + ".jar")), FileTime.fromMillis(0));
     Files.createFile(checkout.resolve("pom.xml"));
 
     String output = run(checkout, Map.of("KABAR_BUILD", ""), "./kabar " + command).output();
@@ -204,7 +213,7 @@ class KabarScriptIT {
     Path checkout = checkout("pulled");
     Path target = Files.createDirectories(checkout.resolve("tools/fault-testing/target"));
     Files.setLastModifiedTime(
-        Files.createFile(target.resolve("fault-testing.jar")), FileTime.fromMillis(0));
+        emptyJar(target.resolve("fault-testing.jar")), FileTime.fromMillis(0));
     Files.createDirectories(checkout.resolve(library, "src/main"));
 
     assertThat(run(checkout, Map.of("KABAR_BUILD", ""), "./kabar where").output()).contains(BUILD);
@@ -229,15 +238,174 @@ class KabarScriptIT {
   void jarOfAnEarlierVersionLeavesTheClassPath() throws Exception {
     Path checkout = checkout("pulled");
     Path lib = Files.createDirectories(checkout.resolve("tools/fault-testing/target/lib"));
-    Files.createFile(lib.resolveSibling("fault-testing.jar"));
-    Path earlier = Files.createFile(lib.resolve("local-stack-1.9.0.jar"));
+    emptyJar(lib.resolveSibling("fault-testing.jar"));
+    Path earlier = emptyJar(lib.resolve("local-stack-1.9.0.jar"));
     Files.setLastModifiedTime(earlier, FileTime.fromMillis(0));
-    Path current = Files.createFile(lib.resolve("local-stack-1.10.0.jar"));
+    Path current = emptyJar(lib.resolve("local-stack-1.10.0.jar"));
 
     run(checkout, Map.of(), "./kabar --version");
 
     assertThat(earlier).doesNotExist();
     assertThat(current).exists();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tools/fault-testing, fault-testing.jar, status",
+    "tools/fault-testing, lib/picocli.jar, status",
+    "tools/one-server, picocli.jar, backup",
+    "order-service, lib/spring.jar, up"
+  })
+  void truncatedJarIsBuiltAgain(String module, String file, String command) throws Exception {
+    Path checkout = checkout("interrupted");
+    Path truncated = interruptBuild(checkout.resolve(module), file);
+
+    Run run = run(checkout, Map.of("KABAR_BUILD", ""), "./kabar " + command);
+
+    assertThat(run.output()).containsPattern("Building .*" + module);
+    assertThat(truncated).as("Maven would keep it").doesNotExist();
+  }
+
+  @Test
+  void buildReplacesOnlyTheTruncatedDependency() throws Exception {
+    Path checkout = checkout("interrupted");
+    Path complete = builtJar(checkout.resolve("tools/service-client"));
+    Path truncated = interruptBuild(checkout.resolve("tools/operator-cli"), "operator-cli.jar");
+
+    run(checkout, Map.of(), "./kabar status");
+
+    assertThat(truncated).doesNotExist();
+    assertThat(complete).exists();
+  }
+
+  private static Path interruptBuild(Path module, String file) throws IOException {
+    return Files.writeString(builtJar(module).resolveSibling(file), "PK\3\4");
+  }
+
+  private static Path builtJar(Path module) throws IOException {
+    Files.createDirectories(module.resolve("target/lib"));
+    Files.createFile(module.resolve("pom.xml"));
+    return emptyJar(module.resolve("target", module.getFileName() + ".jar"));
+  }
+
+  private static Path emptyJar(Path file) throws IOException {
+    new ZipOutputStream(Files.newOutputStream(file)).close();
+    return file;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {403, 200}) // a proxy may respond with its own page
+  void blockedDownloadOfMavenIsExplained(int status) throws Exception {
+    Path checkout = checkoutWithWrapper();
+    var mirror = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    mirror.createContext("/", HttpHandlers.of(status, new Headers(), "Blocked"));
+    mirror.start();
+    String url = "http://127.0.0.1:" + mirror.getAddress().getPort();
+    try {
+      Run run =
+          run(
+              checkout,
+              Map.of("MVNW_REPOURL", url, "MAVEN_USER_HOME", "m2", "no_proxy", "127.0.0.1"),
+              "./kabar status");
+
+      assertThat(run.output()).contains(url, "MVNW_REPOURL", "the build failed");
+      assertThat(run.code()).isOne();
+    } finally {
+      mirror.stop(0);
+    }
+  }
+
+  private Path checkoutWithWrapper() throws Exception {
+    Path checkout = checkout("fresh");
+    Programs.output(CHECKOUT, List.of("cp", "-R", "mvnw", ".mvn", checkout.toString()));
+    return checkout;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "JAVA_TOOL_OPTIONS, -XX:+UseG1GC -Xms512m",
+    "JDK_JAVA_OPTIONS, -XX:+UseZGC -XX:SoftMaxHeapSize=2g \"-XX:InitialHeapSize=1g\"",
+    "_JAVA_OPTIONS, -XX:-UseSerialGC -XX:+UseParallelGC -XX:MinHeapSize=1g -Xmn512m"
+  })
+  void onlyConflictingJvmOptionsAreIgnored(String variable, String conflicting) throws Exception {
+    Path checkout = checkout("built");
+    takeBuilt(checkout);
+    String kept =
+        "-Dhttp.nonProxyHosts=*|a -Djavax.net.ssl.trustStore=\"/Sari's  -Xms1 $x\" -Xmx300m";
+
+    Run run = run(checkout, Map.of(variable, conflicting + "\n" + kept), "./kabar --version");
+
+    assertThat(run.output())
+        .contains("ignoring %s in %s".formatted(conflicting, variable))
+        .contains("Picked up %s: %s\n".formatted(variable, kept));
+    assertThat(run.code()).isZero();
+  }
+
+  @Test
+  void mavenIgnoresOtherCollectorsAndKeepsItsOwnSizes() throws Exception {
+    Run run =
+        run(
+            checkoutWithWrapper(),
+            Map.of(
+                "MAVEN_OPTS", "-XX:+UseG1GC -Xms64m -XX:+PrintCommandLineFlags",
+                "JAVA_TOOL_OPTIONS", "-XX:+UseZGC -Xms512m -Dkept=true"),
+            "./mvnw --version");
+
+    assertThat(run.output())
+        .contains("ignoring -XX:+UseG1GC in MAVEN_OPTS", "-XX:InitialHeapSize=67108864")
+        .contains("Picked up JAVA_TOOL_OPTIONS: -Dkept=true\n");
+    assertThat(run.code()).isZero();
+  }
+
+  @Test
+  void proveKeepsTheClassArchiveOfTheOtherCommands() throws Exception {
+    Path checkout = checkout("built");
+    Path archive = takeBuilt(checkout);
+    Files.setLastModifiedTime(archive.resolveSibling("fault-testing.jar"), FileTime.fromMillis(0));
+    Files.setLastModifiedTime(archive, FileTime.fromMillis(1_000));
+
+    assertThat(run(checkout, Map.of("KABAR_BUILD", "no"), "./kabar prove --list").code()).isZero();
+
+    assertThat(archive).isEmptyFile();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, false", "3000, true"})
+  void classArchiveIsRenewedIfOnlyALibraryHasChanged(long changed, boolean renewed)
+      throws Exception {
+    Path checkout = checkout("rebuilt");
+    Path jar = builtJar(checkout.resolve("tools/fault-testing"));
+    Path library = emptyJar(jar.resolveSibling("lib/one-server.jar"));
+    Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    Files.setLastModifiedTime(library.getParent(), FileTime.fromMillis(0));
+    Files.setLastModifiedTime(library, FileTime.fromMillis(changed));
+    Files.setLastModifiedTime(
+        Files.createFile(jar.resolveSibling(ARCHIVE)), FileTime.fromMillis(2000));
+
+    String trace = run(checkout, Map.of(), "sh -x ./kabar --version").output();
+
+    assertThat(trace.contains(ARCHIVE + ".")).as(trace).isEqualTo(renewed); // its temporary name
+  }
+
+  /** In the real checkout, so that the later tests reuse the archive. */
+  @Test
+  void classArchiveHasTheClients() throws Exception {
+    String[] clients = {
+      "org.apache.kafka.clients.consumer.KafkaConsumer",
+      "org.postgresql.jdbc.PgResultSet",
+      "jdk.internal.net.http.Http1Response"
+    };
+
+    Run run =
+        run(
+            CHECKOUT,
+            Map.of("KABAR_BUILD", "no"),
+            """
+            JDK_JAVA_OPTIONS=-XX:+PrintSharedArchiveAndExit ./kabar --version | grep -Fw -e 'archive is' -e %s
+            """
+                .formatted(String.join(" -e ", clients)));
+
+    assertThat(run.output()).contains("archive is valid").contains(clients);
   }
 
   @Test
@@ -290,14 +458,15 @@ class KabarScriptIT {
     return checkout;
   }
 
-  private void takeBuilt(Path checkout) throws IOException {
+  /** Returns the class archive. */
+  private Path takeBuilt(Path checkout) throws IOException {
     Path built = CHECKOUT.resolve("tools/fault-testing/target");
     Path target = Files.createDirectories(checkout.resolve("tools/fault-testing/target"));
     Path jar = Files.copy(built.resolve("fault-testing.jar"), target.resolve("fault-testing.jar"));
     links.add(Files.createSymbolicLink(target.resolve("lib"), built.resolve("lib")));
     // An archive of classes that is as good as none; the script would make one for a later start.
-    Path archive = target.resolve("kabar-%s.jsa".formatted(System.getProperty("java.version")));
-    Files.setLastModifiedTime(
+    Path archive = target.resolve(ARCHIVE);
+    return Files.setLastModifiedTime(
         Files.createFile(archive),
         FileTime.from(Files.getLastModifiedTime(jar).toInstant().plusSeconds(1)));
   }
