@@ -39,6 +39,9 @@ HTML = "".join(
 @contextmanager
 def local_stack(server: MailServer, command: Path = HERE.parents[2] / "kabar") -> Iterator[Path]:
     with tempfile.TemporaryDirectory() as folder:
+        for name in list(os.environ):  # they could name a real shop, whose emails this stack would take
+            if name.upper().startswith(("SPRING", "ORDERS", "OUTBOX", "RELAY", "NOTIFICATION", "EMAIL", "PG")):
+                del os.environ[name]
         os.environ.setdefault("KABAR_PORT_OFFSET", "2000")
         os.environ.update(
             KABAR_DATA=folder,

@@ -100,6 +100,11 @@ final class Blueprint {
       }
 
       @Override
+      protected boolean usesServersOfTheShell() {
+        return userEnvironment != null;
+      }
+
+      @Override
       protected boolean isReady(OsProcess process) {
         // The cheapest check comes first, because polling competes with the start.
         return Ports.acceptsConnections(ports().getLast())

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * threads.
  */
 public abstract class ServerProcess implements AutoCloseable {
+
+  private static final Pattern NAMES_A_SERVER =
+      Pattern.compile(
+          "(?i)(spring|orders|outbox|relay|notification|email)[._](config.*|.*(url|uri|host|servers|json))");
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90); // covers an SMTP call
   private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
@@ -91,6 +96,11 @@ public abstract class ServerProcess implements AutoCloseable {
     return Map.of();
   }
 
+  /** False for chaos runs and benchmarks, whose services inherit only the other settings. */
+  protected boolean usesServersOfTheShell() {
+    return false;
+  }
+
   /** Whether it serves; must be sure that it is {@code process} that answers and nobody else. */
   protected abstract boolean isReady(OsProcess process);
 
@@ -119,6 +129,9 @@ public abstract class ServerProcess implements AutoCloseable {
           new ProcessBuilder(Programs.inOwnSession(command()))
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+      if (!usesServersOfTheShell()) {
+        builder.environment().keySet().removeIf(NAMES_A_SERVER.asMatchPredicate());
+      }
       builder.environment().putAll(environment());
       Process started = builder.start();
       started.getOutputStream().close();
