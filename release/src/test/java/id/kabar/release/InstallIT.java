@@ -289,7 +289,6 @@ class InstallIT {
       environment.put(name, System.getProperty(name));
     }
     shell.environment().putAll(environment);
-    shell.environment().remove("EMAIL_TEMPLATES");
     try {
       Process process = shell.start();
       boolean ended = process.waitFor(PATIENCE);

@@ -53,6 +53,7 @@ final class Compose implements AutoCloseable {
         (name, value) -> name.endsWith("_PORT") ? "" + Ports.free() : name + PECULIAR);
     settings.put("EMAIL_TEMPLATES", "./examples/templates"); // never the developer's own
     settings.put("LOGGING_LEVEL_KABAR_STORY", Boolean.getBoolean("kabar.prove") ? "info" : "debug");
+    settings.put("COMPOSE_FILE", "compose.yaml"); // without the developer's compose.override.yaml
     settings.put("QUICK_START", Java.QUICK_START_OPTIONS);
     settingsFile = written(settings);
     Runtime.getRuntime().addShutdownHook(cleanUp);
@@ -143,7 +144,13 @@ final class Compose implements AutoCloseable {
     String script =
         "on=compose heal=; . chaos/lib.sh; { %s; } >&2; echo \"$heal\"".formatted(steps);
     return Checkout.run(
-        "env", "COMPOSE_PROJECT_NAME=" + project, "sh", "-c", script, "chaos/experiment");
+        "env",
+        "COMPOSE_PROJECT_NAME=" + project,
+        "COMPOSE_ENV_FILES=" + settingsFile,
+        "sh",
+        "-c",
+        script,
+        "chaos/experiment");
   }
 
   /** A shell in which the kabar command and the scripts find this stack. */

@@ -28,9 +28,7 @@ record Shell(List<String> variables) {
   }
 
   List<String> line(String command) {
-    List<String> line =
-        new ArrayList<>(
-            List.of("env", "-u", "KABAR_DATA", "-u", "KABAR_CONTEXT", "KABAR_BUILD=no"));
+    List<String> line = new ArrayList<>(List.of("env", "KABAR_BUILD=no"));
     line.addAll(variables);
     line.addAll(List.of("sh", "-c", command));
     return line;
