@@ -42,7 +42,9 @@ final class ArchiveTraining {
   private ArchiveTraining() {}
 
   static void run() throws IOException {
-    useHttpClient();
+    if (ModuleLayer.boot().findModule("jdk.httpserver").isPresent()) { // a trimmed runtime lacks it
+      useHttpClient();
+    }
     useKafkaClients();
     var _ = HistoryCheck.judge(new History(List.of())).toString();
     for (String jar : Java.classPath().split(File.pathSeparator, -1)) {
