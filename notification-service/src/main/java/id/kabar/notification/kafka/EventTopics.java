@@ -65,15 +65,17 @@ class EventTopics {
   }
 
   /**
-   * Whether a listener that continues at these offsets would receive a record. It receives no
-   * transaction markers and, with {@code read_committed}, no open or aborted transactions.
+   * Whether a record waits between these offsets. Transaction markers do not count, nor do aborted
+   * records with {@code read_committed}.
    *
    * @throws org.apache.kafka.common.KafkaException if the partitions could not be read
    */
-  boolean hasRecords(Map<TopicPartition, Long> from) {
+  boolean hasRecords(Map<TopicPartition, Long> from, Map<TopicPartition, Long> ends) {
     try (var consumer = open("-check")) {
       consumer.assign(from.keySet());
-      Map<TopicPartition, Long> ends = consumer.endOffsets(from.keySet(), TIMEOUT);
+      if (!consumer.endOffsets(from.keySet(), TIMEOUT).equals(ends)) {
+        return true; // with read_committed, an open transaction withholds all that follows it
+      }
       // A restored log can end before the offset. The listener then starts at its beginning.
       from.forEach(
           (partition, offset) ->

@@ -142,7 +142,7 @@ final class TopicMonitor {
    */
   private Reading confirmStall(Map<TopicPartition, Long> ends) {
     try {
-      if (!records.hasRecords(lastPositions)) {
+      if (!records.hasRecords(lastPositions, ends)) {
         emptyUntil = ends;
         return Reading.CURRENT;
       }

@@ -2,6 +2,7 @@ package id.kabar.notification.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
@@ -76,12 +77,12 @@ class TopicMonitorTest {
   void readsOffsetsWithoutRecordsOnce() {
     assertThat(stalledAfter(2, 7, 8)).isZero();
     assertThat(stalledAfter(5, 7, 8)).isZero();
-    verify(records).hasRecords(Map.of(PAID, 7L));
+    verify(records).hasRecords(eq(Map.of(PAID, 7L)), any());
   }
 
   @Test
   void unreadableOffsetsAreAStallUntilTheyProveEmpty() {
-    when(records.hasRecords(any())).thenThrow(new TimeoutException()).thenReturn(false);
+    when(records.hasRecords(any(), any())).thenThrow(new TimeoutException()).thenReturn(false);
 
     assertThat(stalledAfter(3, 7, 8)).isPositive();
     assertThat(stalledAfter(1, 7, 8)).isZero();

@@ -76,7 +76,7 @@ class TransactionsIT extends RunningService {
     "read_uncommitted, aborted,   0, true",
     "read_uncommitted, committed, 9, true",
     "read_committed,   aborted,   0, false",
-    "read_committed,   open,      0, false"
+    "read_committed,   open,      0, true"
   })
   void onlyAnUnreadRecordIsAStall(String isolation, String transaction, long next, boolean stalled)
       throws Exception {
