@@ -72,6 +72,8 @@ class InstancesIT extends SeveralInstances {
 
     List<UUID> later = pay(20); // calls for the earlier emails may still be in flight
     events.addAll(later);
+    var queued = jdbc.sql("select event_id from inbox").query(UUID.class);
+    eventually().until(() -> queued.list().containsAll(later));
     await()
         .during(Duration.ofSeconds(2))
         .until(() -> later.stream().allMatch(event -> PROVIDER.callsFor(event) == 0));
