@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -91,7 +92,11 @@ class ReconciliationTasks implements SmartLifecycle {
     } catch (RuntimeException e) {
       String failure = "Failed to " + name + ": " + Reconciler.causeOf(e);
       if (failures.record(name, failure) && isRunning()) {
-        log.warn("{}; retrying", failure);
+        if (e instanceof UnknownTopicOrPartitionException) { // usual on a first start
+          log.info("Waiting for outbox-relay to create the topic, in order to {}", name);
+        } else {
+          log.warn("{}; retrying", failure);
+        }
         log.debug("Stack trace of that failure", e);
       }
     }

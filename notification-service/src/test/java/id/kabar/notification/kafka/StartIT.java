@@ -40,6 +40,17 @@ class StartIT extends SeveralInstances {
     assertThat(partitionsOf(topic)).as("it is outbox-relay's to create").isZero();
     assertReady(instance);
     eventually().until(() -> stuck(instance), "0.0"::equals);
+    List<String> failedCopies =
+        eventually()
+            .until(
+                () ->
+                    log.getOut()
+                        .lines()
+                        .filter(
+                            line -> line.contains("checkpoint to Kafka") && line.contains(topic))
+                        .toList(),
+                lines -> !lines.isEmpty());
+    assertThat(failedCopies).noneMatch(line -> line.contains("WARN"));
 
     TestKafka.shared().createTopic(topic, 5);
 
