@@ -125,7 +125,8 @@ final class Support {
         limitedEmails()
             .filter(each -> !shop.reportOf(nameOf(each)).customer.hasOrder())
             .sorted(
-                Comparator.comparing(each -> shop.reports().indexOf(shop.reportOf(nameOf(each)))))
+                Comparator.comparingInt(
+                    each -> shop.reports().indexOf(shop.reportOf(nameOf(each)))))
             .toList();
     step.pick(emails).ifPresent(email -> redirect(email, address -> resendTo(email, address)));
   }

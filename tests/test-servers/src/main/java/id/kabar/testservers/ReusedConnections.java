@@ -3,6 +3,7 @@ package id.kabar.testservers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SmartDataSource;
@@ -31,7 +32,7 @@ final class ReusedConnections extends DriverManagerDataSource implements SmartDa
 
   @Override
   public Connection getConnection() throws SQLException {
-    for (Idle idle : IDLE) {
+    for (Idle idle : List.copyOf(IDLE)) {
       if (idle.database().equals(database) && IDLE.remove(idle)) {
         if (idle.connection().isValid(60)) {
           return idle.connection();
