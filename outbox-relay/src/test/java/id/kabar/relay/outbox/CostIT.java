@@ -102,7 +102,8 @@ class CostIT {
     outbox.append("OrderShipped", held, "{}"); // no route
     outbox.appendTo(held, EVENTS);
     outbox.execute("vacuum analyze outbox_event");
-    try (GivenRelay relay = new GivenRelay(outbox, topic).start()) {
+    // A second worker that connects late would reset the watermarks until the next event.
+    try (GivenRelay relay = new GivenRelay(outbox, topic, "workers=1").start()) {
       outbox.append(neighbour);
       await().until(() -> outbox.archived() == 1);
       await().until(() -> relay.watermarks.peek().positions()[5] > EVENTS);
