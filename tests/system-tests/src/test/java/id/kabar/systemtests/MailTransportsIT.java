@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.testservers.MySqlServer;
 import id.kabar.testservers.MySqlServer.Product;
+import id.kabar.testservers.OnlyInProof;
 import java.net.IDN;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -60,6 +61,9 @@ class MailTransportsIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = "shops",
+      coveredBy = {"MailTransportsIT", "LaravelExampleIT"})
   void laravelSendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) throws Exception {
     try (MySqlServer server = MySqlServer.start(Product.MARIADB)) {
       ExampleDatabase database = ExampleDatabase.on(server, "shop");
@@ -68,6 +72,9 @@ class MailTransportsIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = "shops",
+      coveredBy = {"MailTransportsIT", "LaravelExampleIT"})
   void djangoSendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) throws Exception {
     ExampleDatabase database = ExampleDatabase.onPostgres(kabar, "django");
     sellDespiteKills(kabar, MailingShop.django(database, environment(database)));
@@ -79,6 +86,9 @@ class MailTransportsIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = "shops",
+      coveredBy = {"MailTransportsIT", "LaravelExampleIT"})
   void rulesHoldOnMariaDb() throws Exception {
     try (MySqlServer server = MySqlServer.start(Product.MARIADB)) {
       runFrameworkTests(ExampleDatabase.on(server, "shop"));
