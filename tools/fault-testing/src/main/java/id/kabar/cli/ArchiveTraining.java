@@ -28,11 +28,15 @@ final class ArchiveTraining {
 
   private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
-  /** Classes that otherwise only the responses of real servers would load. */
+  /**
+   * Classes that otherwise only the responses of real servers would load. Folders would add a part
+   * of the sealed library XZ, whose other classes Java then rejects in a folder with a non-ASCII
+   * name.
+   */
   private static final Pattern LOADED_BY_NAME =
       Pattern.compile(
           """
-          ( id/kabar/.+
+          ( id/kabar/(?!localstack/servers/Folders).+
           | org/postgresql/(core|hostchooser|jdbc|shaded|util)/.+
           | org/apache/kafka/common/(compress|errors|protocol|record|requests)/.+
           )\\.class
