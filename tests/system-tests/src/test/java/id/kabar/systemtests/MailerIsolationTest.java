@@ -39,7 +39,7 @@ class MailerIsolationTest {
   private static void assertIsolated(String... command) throws Exception {
     try (Decoy scratch = new Decoy();
         Decoy decoy = new Decoy("127.0.0.2", scratch.port())) {
-      String url = "postgresql://shop:shop@%s:%d/shop";
+      String url = "postgresql://shop:shop@%s:%s/shop";
       Map<String, String> shell =
           Map.of(
               "PYTHONPATH",
