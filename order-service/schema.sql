@@ -578,7 +578,8 @@ CREATE TABLE public.address_confirmation (
     order_id uuid NOT NULL,
     confirmed_at timestamp with time zone NOT NULL,
     requested_at timestamp with time zone,
-    superseded_rows text[] NOT NULL
+    superseded_rows text[] NOT NULL,
+    recovered_at timestamp with time zone
 );
 
 -- The corrections of an order's email address.
@@ -1026,6 +1027,8 @@ ALTER TABLE ONLY public.tracking_update
 
 ALTER TABLE ONLY public.tracking_update
     ADD CONSTRAINT tracking_update_pkey PRIMARY KEY (event_id);
+
+CREATE INDEX address_confirmation_recovered ON public.address_confirmation USING btree (recovered_at) WHERE (recovered_at IS NOT NULL);
 
 CREATE INDEX address_confirmation_time ON public.address_confirmation USING btree (confirmed_at);
 

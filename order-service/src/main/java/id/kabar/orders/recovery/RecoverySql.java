@@ -88,6 +88,8 @@ final class RecoverySql {
       having bool_and(table_has_all_reports(at))
       """;
 
+  static final String RESTORED_AT = "select max(at) from outbox_audit where action = 'restore'";
+
   static final String IS_COMPARED = "select uncompared_restore() is null";
 
   /** A backup from before the right to insert may be older than changes that have no row. */

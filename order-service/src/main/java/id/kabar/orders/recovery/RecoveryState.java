@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +175,14 @@ public class RecoveryState {
   /** Whether the shop's table has been compared since the latest restore. */
   public boolean isCompared() {
     return jdbc.sql(RecoverySql.IS_COMPARED).query(Boolean.class).single();
+  }
+
+  /** The latest restore by restore.sh. A failover leaves no record. */
+  public Optional<Instant> restoredAt() {
+    return jdbc.sql(RecoverySql.RESTORED_AT)
+        .query(OffsetDateTime.class)
+        .optional()
+        .map(OffsetDateTime::toInstant);
   }
 
   public boolean hasTable() {

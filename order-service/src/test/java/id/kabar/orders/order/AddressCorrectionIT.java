@@ -183,6 +183,20 @@ class AddressCorrectionIT {
     assertThat(shop.get("/corrected-orders?limit=0").fieldsAtFault()).containsExactly("limit");
   }
 
+  @Test
+  void listNamesTheLatestRestore() {
+    shop.sql()
+        .execute(
+            """
+            insert into outbox_audit (at, operator, action, selected, count)
+            values ('2001-01-01Z', 'test', 'restore', '2001-01-01Z', 0), ('2001-01-02Z', 'test', 'restore', '2001-01-01Z', 0)
+            """);
+    Response list = shop.get("/corrected-orders");
+    shop.sql().execute("delete from outbox_audit where operator = 'test' and action = 'restore'");
+
+    assertThat(list.text("restoredAt")).startsWith("2001-01-02T00:00:00");
+  }
+
   private List<String> listed(String field) {
     return shop.get("/corrected-orders")
         .json()

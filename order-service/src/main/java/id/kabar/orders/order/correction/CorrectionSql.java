@@ -95,15 +95,17 @@ final class CorrectionSql {
   /** A recovered row keeps its time, because a later correction by support may be lost too. */
   static final String CONFIRM_ADDRESS =
       """
-      insert into address_confirmation as c (order_id, confirmed_at, superseded_rows, requested_at)
+      insert into address_confirmation as c (order_id, confirmed_at, superseded_rows, requested_at, recovered_at)
       select id, least(:now, case when :recovering then to_timestamp((row_position(:rowKey))[1] / 1000.0) end),
              case when cast(:rowKey as text) is null then failed_corrections(order_number) else '{}' end,
-             case when cast(:rowKey as text) is null then cast(:now as timestamptz) end
+             case when cast(:rowKey as text) is null then cast(:now as timestamptz) end,
+             case when :recovering then cast(:now as timestamptz) end
       from orders
       where id = :orderId
       on conflict (order_id) do update
       set confirmed_at = greatest(c.confirmed_at, excluded.confirmed_at),
           requested_at = greatest(c.requested_at, excluded.requested_at),
+          recovered_at = coalesce(excluded.recovered_at, c.recovered_at),
           superseded_rows = c.superseded_rows || excluded.superseded_rows
       """;
 
@@ -147,6 +149,9 @@ final class CorrectionSql {
         union -- the order may have been lost and reported again, while its first events have the replaced address
         select order_id from address_confirmation
         where confirmed_at >= :since and confirmed_at < (select coalesce(until, 'infinity') from page)
+        union -- its confirmation may be older than the reader's cursor
+        select order_id from address_confirmation
+        where recovered_at >= :since and recovered_at < (select coalesce(until, 'infinity') from page)
       ), erased as (
         select order_id, event_ids
         from erased_order

@@ -51,7 +51,11 @@ class CorrectedOrderController {
       @Schema(
               description =
                   "Whether the list may lack what a recovery has yet to repeat; send no email then")
-          boolean recovering) {}
+          boolean recovering,
+      @Schema(
+              description =
+                  "The latest restore of the database. If it changes, read the list again without `since`")
+          @Nullable Instant restoredAt) {}
 
   private final AddressChanges changes;
   private final RecoveryState recovery;
@@ -89,6 +93,7 @@ class CorrectedOrderController {
             Stream.concat(page.orderIds().stream(), page.erasedOrderIds().stream()).toList()),
         page.failedCorrections(),
         recovery.erasedFormerAddresses(page.erasedOrderIds()),
-        recovering);
+        recovering,
+        recovery.restoredAt().orElse(null));
   }
 }

@@ -141,6 +141,19 @@ interface CorrectionContract extends ShopOutboxSteps {
   }
 
   @Test
+  default void waitingCorrectionIsListedFromWhenItIsAppliedAlthoughItKeepsItsTime() {
+    insert("correction", "A", correctionTo("ani"));
+    shop().execute("update kabar_outbox set created_at = '2026-01-01 00:00:00'");
+    drain();
+    String since = api().get("/corrected-orders").text("next");
+
+    String order = api().post("/payments", json("A", PAID)).text("id");
+
+    assertThat(api().get("/corrected-orders?since=" + since).json().get("orderIds").toString())
+        .contains(order);
+  }
+
+  @Test
   default void correctionOfAnotherCustomerIsNotKeptForAnUnknownOrder() {
     insert("shipment", "A", SHIPMENT);
     insert("order", "A", PAID);
