@@ -786,6 +786,26 @@ CREATE FUNCTION public.possibly_sent_since(event uuid, occurred_at timestamp wit
          END));
 END;
 
+CREATE FUNCTION public.queue_erasure_of_dead_letter() RETURNS trigger
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    AS $$
+begin
+    insert into corrected_order_task (kind, subject)
+    select 'ERASURE', order_id
+    from corrected_order
+    where order_id = any(array[new.order_id, new.event_id, requested_email_id(new.payload)]) and erased;
+    return null;
+end $$;
+
+CREATE FUNCTION public.queue_new_erasure() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into corrected_order_task (kind, subject) values ('ERASURE', new.order_id);
+    return null;
+end $$;
+
 CREATE FUNCTION public.read_payload(payload bytea, type text, OUT priority text, OUT expires_at timestamp with time zone, OUT file_size bigint, OUT message_size bigint, OUT branded boolean, OUT confidential boolean) RETURNS record
     LANGUAGE plpgsql IMMUTABLE
     AS $_$
@@ -1194,13 +1214,35 @@ CREATE TABLE public.corrected_order (
     revision bigint DEFAULT 0 NOT NULL
 );
 
--- One row: the revision of corrected_order, and the database server on which that list was last complete.
+-- One row: the revision of corrected_order, its cursor into order-service's list, and the database server on which it was last complete.
 CREATE TABLE public.corrected_order_state (
     only_row boolean DEFAULT true NOT NULL,
     revision bigint DEFAULT 0 NOT NULL,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     completed_on text,
+    next_since timestamp with time zone,
+    orders_restored_at timestamp with time zone,
     CONSTRAINT corrected_order_state_only_row CHECK (only_row)
+);
+
+-- The work that new entries of corrected_order have yet to cause: erasing stored emails, and retrying corrected ones.
+CREATE TABLE public.corrected_order_task (
+    id bigint NOT NULL,
+    kind text NOT NULL,
+    subject uuid NOT NULL,
+    former_address json,
+    repeat_until timestamp with time zone DEFAULT (now() + '00:02:00'::interval),
+    CONSTRAINT corrected_order_task_kind_check CHECK ((kind = ANY (ARRAY['ERASURE'::text, 'CORRECTION'::text, 'FORMER_ADDRESS'::text])))
+)
+WITH (autovacuum_vacuum_threshold='1000', autovacuum_vacuum_scale_factor='0');
+
+ALTER TABLE public.corrected_order_task ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME public.corrected_order_task_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
 );
 
 -- The actions on dead letters. An entry outlives its dead letter.
@@ -1702,6 +1744,9 @@ ALTER TABLE ONLY public.corrected_order
 ALTER TABLE ONLY public.corrected_order_state
     ADD CONSTRAINT corrected_order_state_pkey PRIMARY KEY (only_row);
 
+ALTER TABLE ONLY public.corrected_order_task
+    ADD CONSTRAINT corrected_order_task_pkey PRIMARY KEY (kind, id);
+
 ALTER TABLE public.dead_letter_audit
     ADD CONSTRAINT dead_letter_audit_action CHECK ((action = ANY (ARRAY['SHOW'::text, 'REPLAY'::text, 'REPLAY_FILTER'::text, 'REDRIVE'::text, 'CANCEL'::text, 'DISCARD'::text, 'DISCARD_FILTER'::text, 'ARRIVED'::text, 'DISMISS'::text]))) NOT VALID;
 
@@ -1921,6 +1966,10 @@ CREATE TRIGGER note_finished_email AFTER INSERT OR UPDATE OF state ON public.dea
 CREATE TRIGGER note_finished_email AFTER UPDATE OF state ON public.processed_event FOR EACH ROW WHEN (((new.state = ANY (ARRAY['SENT'::text, 'ERASED'::text])) AND (new.state <> old.state))) EXECUTE FUNCTION public.note_finished_email();
 
 CREATE TRIGGER place_dead_letter BEFORE INSERT OR UPDATE OF event_id ON public.dead_letter FOR EACH ROW WHEN (((new.event_id IS NOT NULL) AND (new.email_received_at IS NULL))) EXECUTE FUNCTION public.place_dead_letter();
+
+CREATE TRIGGER queue_erasure AFTER INSERT OR UPDATE ON public.corrected_order FOR EACH ROW WHEN (new.erased) EXECUTE FUNCTION public.queue_new_erasure();
+
+CREATE TRIGGER queue_erasure AFTER INSERT OR UPDATE OF order_id, event_id, state, payload ON public.dead_letter FOR EACH ROW WHEN (((new.state = 'OPEN'::text) OR (new.payload IS NOT NULL))) EXECUTE FUNCTION public.queue_erasure_of_dead_letter();
 
 CREATE TRIGGER settle_by_outcome AFTER INSERT ON public.dead_letter FOR EACH ROW EXECUTE FUNCTION public.settle_by_outcome();
 

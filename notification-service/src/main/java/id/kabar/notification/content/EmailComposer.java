@@ -1,5 +1,7 @@
 package id.kabar.notification.content;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.DerivedEvents;
@@ -12,6 +14,7 @@ import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.Listing;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.Outgoing;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -108,20 +112,28 @@ public class EmailComposer {
    */
   public Optional<Outgoing> compose(ParsedEvent event, RequestForm form) {
     Envelope envelope = event.envelope();
-    if (isListedAsErased(envelope)) {
+    UUID emailId = event.fields().uuid("emailId");
+    Listing listing =
+        corrected.lookUpCurrent(
+            Stream.of(
+                envelope.orderId(),
+                envelope.eventId(),
+                event.original(),
+                emailId,
+                Listing.keyOf(orderOf(event))));
+    if (listing.isErased(envelope.orderId(), envelope.eventId())) {
       return Optional.empty();
     }
     ObjectNode json = event.editableJson();
     var data = new EventData(json);
     EmailKind kind = kinds.of(envelope.type(), data);
     boolean requested = EventTypes.isRequested(envelope.type());
-    if (isErased(data)
-        || corrected.isErased(requested ? data.id("emailId") : null, event.original())) {
+    if (isErased(data) || listing.isErased(requested ? data.id("emailId") : null, event.original())) {
       return Optional.empty();
     }
     rejectDisclosure(event);
 
-    json.setAll(currentPersonalFields(event, data));
+    json.setAll(currentPersonalFields(event, data, listing));
     if (isErased(data)) {
       return Optional.empty();
     }
@@ -145,8 +157,9 @@ public class EmailComposer {
 
   /** Consults the current list of corrected and erased orders. */
   public boolean isListedAsErased(Envelope envelope) {
-    corrected.requireCurrent();
-    return corrected.isErased(envelope.orderId(), envelope.eventId());
+    return corrected
+        .lookUpCurrent(Stream.of(envelope.orderId(), envelope.eventId()))
+        .isErased(envelope.orderId(), envelope.eventId());
   }
 
   /** Data of versions up to 0.4.0 may have such a copy. */
@@ -176,25 +189,32 @@ public class EmailComposer {
   }
 
   /** The fields that the event omits, or that have changed since. Usually there is none. */
-  private ObjectNode currentPersonalFields(ParsedEvent event, EventData data) {
+  private ObjectNode currentPersonalFields(ParsedEvent event, EventData data, Listing listing) {
     if (event.visibility() == Visibility.SECRET) {
       return event.content() instanceof Content.Message
           ? orders.personalFields(event)
           : orders.secretFields(event.original());
     }
     UUID orderId = event.envelope().orderId();
-    String order = data.raw("orderNumber").stringValue(orderId.toString());
+    String order = orderOf(event);
     boolean aboutCustomer = !data.has(DerivedEvents.OTHER_RECIPIENT);
-    boolean check = aboutCustomer && !event.lineage().isCopy() && corrected.mayBeCorrected(order);
+    // The key also covers a failed correction, and an order that was lost and reported again.
+    boolean check =
+        aboutCustomer && !event.lineage().isCopy() && listing.isListed(Listing.keyOf(order));
     Supplier<ObjectNode> request = () -> orders.personalFields(event);
     Supplier<ObjectNode> fields = check ? () -> corrected.withoutDoubt(order, request) : request;
     if (data.address("customerEmail").equals(OrderService.WITHHELD)) {
       return fields.get();
     }
     ObjectNode changed = JsonMapper.shared().createObjectNode();
-    if (check || (aboutCustomer && corrected.isCorrected(orderId, event.original()))) {
+    if (check || (aboutCustomer && listing.isListed(orderId, event.original()))) {
       changed.set("customerEmail", fields.get().path("customerEmail"));
     }
     return changed;
+  }
+
+  private static String orderOf(ParsedEvent event) {
+    return requireNonNullElse(
+        event.fields().text("orderNumber"), event.envelope().orderId().toString());
   }
 }

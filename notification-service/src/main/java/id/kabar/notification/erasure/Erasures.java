@@ -3,9 +3,11 @@ package id.kabar.notification.erasure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.orderservice.CorrectedOrderTasks;
+import id.kabar.notification.orderservice.CorrectedOrderTasks.FormerAddress;
 import id.kabar.notification.orderservice.CorrectedOrders;
-import id.kabar.notification.orderservice.CorrectedOrders.FormerAddress;
 import id.kabar.notification.orderservice.ErasedPayload;
+import id.kabar.notification.orderservice.Listing;
 import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.PayloadPages;
 import id.kabar.notification.store.QueueStatements;
@@ -13,6 +15,7 @@ import id.kabar.operators.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import id.kabar.support.digest.Sha256;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,11 +62,17 @@ class Erasures {
   private final QueueStatements statements;
   private final CustomerData data;
   private final CorrectedOrders orders;
+  private final CorrectedOrderTasks tasks;
 
-  Erasures(QueueStatements statements, CustomerData data, CorrectedOrders orders) {
+  Erasures(
+      QueueStatements statements,
+      CustomerData data,
+      CorrectedOrders orders,
+      CorrectedOrderTasks tasks) {
     this.statements = statements;
     this.data = data;
     this.orders = orders;
+    this.tasks = tasks;
   }
 
   /** Erases a customer. Repeating the call after a failure completes the erasure. */
@@ -83,24 +93,38 @@ class Erasures {
   }
 
   /**
-   * Applies the recorded erasures to whatever was stored since, or has returned with a restore.
+   * Applies the erasures that are new in the list, or have a new dead letter.
    * Also keeps the stored list recent while no email is sent, in case an outage begins.
    */
   @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
   void reapply() {
     try {
       orders.refresh();
-      Predicate<Stored<?>> erased = row -> orders.isErased(row.order(), row.event(), row.payload());
-      scan(WAITING_OF_ERASED, UUID.class, LOWEST_ID, erased, this::eraseWaiting);
-      scan(DEAD_LETTERS_OF_ERASED, Long.class, 0L, erased, this::eraseDeadLetter);
-      for (FormerAddress former : orders.formerAddresses()) {
-        scan(WAITING, UUID.class, LOWEST_ID, _ -> true, remover(former, data::eraseWaiting));
-        scan(DEAD_LETTERS, Long.class, 0L, _ -> true, remover(former, data::eraseDeadLetter));
-        orders.formerAddresses().remove(former);
-      }
+      tasks.runErasures(this::eraseListed);
+      tasks.runFormerAddresses(this::eraseFormerAddress);
     } catch (DataAccessException e) {
       log.warn("Failed to apply the erasures; retrying: {}", DatabaseErrors.describe(e));
     }
+  }
+
+  /** Returns the ids that still have a waiting email, which a shared refusal may yet delay. */
+  private Set<UUID> eraseListed(List<UUID> ids) {
+    Predicate<Stored<?>> erased = row -> orders.isErased(row.order(), row.event(), row.payload());
+    Set<UUID> waiting = new HashSet<>();
+    Consumer<Stored<UUID>> fromWaiting =
+        email -> {
+          eraseWaiting(email);
+          Stream.of(email.order(), email.event(), Listing.emailIdOf(email.payload()))
+              .forEach(waiting::add);
+        };
+    scan(WAITING_OF_ERASED, ids, UUID.class, LOWEST_ID, erased, fromWaiting);
+    scan(DEAD_LETTERS_OF_ERASED, ids, Long.class, 0L, erased, this::eraseDeadLetter);
+    return waiting;
+  }
+
+  private void eraseFormerAddress(FormerAddress former) {
+    scan(WAITING, UUID.class, LOWEST_ID, _ -> true, remover(former, data::eraseWaiting));
+    scan(DEAD_LETTERS, Long.class, 0L, _ -> true, remover(former, data::eraseDeadLetter));
   }
 
   private static <K> Consumer<Stored<K>> eraser(
@@ -171,10 +195,20 @@ class Erasures {
 
   private <K> int scan(
       String sql, Class<K> type, K first, Predicate<Stored<?>> matches, Consumer<Stored<K>> erase) {
+    return scan(sql, List.of(), type, first, matches, erase);
+  }
+
+  private <K> int scan(
+      String sql,
+      List<UUID> erased,
+      Class<K> type,
+      K first,
+      Predicate<Stored<?>> matches,
+      Consumer<Stored<K>> erase) {
     int matched = 0;
-    for (var page = page(sql, type, first);
+    for (var page = page(sql, erased, type, first);
         !page.isEmpty();
-        page = page(sql, type, page.getLast().id())) {
+        page = page(sql, erased, type, page.getLast().id())) {
       for (Stored<K> row : page) {
         if (matches.test(row)) {
           erase.accept(row);
@@ -185,10 +219,10 @@ class Erasures {
     return matched;
   }
 
-  private <K> List<Stored<K>> page(String sql, Class<K> type, K after) {
+  private <K> List<Stored<K>> page(String sql, List<UUID> erased, Class<K> type, K after) {
     return statements.query(
         PayloadPages.limited(sql),
-        Map.of("after", after),
+        Map.of("after", after, "erased", erased.toArray(UUID[]::new)),
         (row, _) ->
             new Stored<>(
                 row.getObject("id", type),

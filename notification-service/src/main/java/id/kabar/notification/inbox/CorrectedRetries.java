@@ -1,10 +1,11 @@
 package id.kabar.notification.inbox;
 
-import id.kabar.notification.orderservice.CorrectedOrders;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.UUID;
+import id.kabar.notification.orderservice.CorrectedOrderTasks;
+import id.kabar.notification.store.DatabaseErrors;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -12,20 +13,22 @@ import org.springframework.stereotype.Component;
 @Component
 class CorrectedRetries {
 
-  private final CorrectedOrders corrections;
-  private final FailedCalls failedCalls;
-  private final Set<UUID> orders = new HashSet<>();
+  private static final Logger log = LoggerFactory.getLogger(CorrectedRetries.class);
 
-  CorrectedRetries(CorrectedOrders corrections, FailedCalls failedCalls) {
-    this.corrections = corrections;
+  private final CorrectedOrderTasks tasks;
+  private final FailedCalls failedCalls;
+
+  CorrectedRetries(CorrectedOrderTasks tasks, FailedCalls failedCalls) {
+    this.tasks = tasks;
     this.failedCalls = failedCalls;
   }
 
   @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
   void retry() {
-    corrections.drainChangedOrdersTo(orders);
-    if (!orders.isEmpty()) {
-      orders.retainAll(failedCalls.retryNow(orders));
+    try {
+      tasks.runCorrections(failedCalls::retryNow);
+    } catch (DataAccessException e) { // Erasures warns of it, less often
+      log.debug("Failed to retry the emails of corrected orders: {}", DatabaseErrors.describe(e));
     }
   }
 }

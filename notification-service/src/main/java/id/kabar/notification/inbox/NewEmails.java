@@ -9,15 +9,19 @@ import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.event.Origin;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
+import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.ErasedPayload;
+import id.kabar.notification.orderservice.Listing;
 import id.kabar.notification.settings.NotificationSettings;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Headers;
@@ -28,6 +32,8 @@ import org.springframework.stereotype.Component;
 /** Turns an event into the emails to enqueue: the customer's, and the shop's copies. */
 @Component
 public class NewEmails {
+
+  private record Arrival(Envelope event, StoredEvent fields, ConsumerRecord<byte[], byte @Nullable []> record) {}
 
   private final KnownKinds kinds;
   private final CorrectedOrders orders;
@@ -42,14 +48,37 @@ public class NewEmails {
   }
 
   /**
-   * Reads a record.
+   * Reads records, with one query of the erased orders.
    *
-   * @throws UnreadableRecord if it holds no valid event
+   * @param unreadable receives each record that holds no valid event
    */
-  public List<NewEmail> of(ConsumerRecord<byte[], byte @Nullable []> record) {
-    Envelope event =
-        kinds.read(StoredHeaders.text(record.headers(), StoredHeaders.TYPE), record.value());
-    return withCopies(email(event, record.key(), record.headers(), Origin.of(record)));
+  public List<NewEmail> of(
+      List<ConsumerRecord<byte[], byte @Nullable []>> records,
+      BiConsumer<ConsumerRecord<byte[], byte @Nullable []>, UnreadableRecord> unreadable) {
+    List<Arrival> arrivals = new ArrayList<>();
+    for (var record : records) {
+      try {
+        String type = StoredHeaders.text(record.headers(), StoredHeaders.TYPE);
+        Envelope event = kinds.read(type, record.value());
+        arrivals.add(new Arrival(event, StoredEvent.of(event.data()), record));
+      } catch (UnreadableRecord e) {
+        unreadable.accept(record, e);
+      }
+    }
+    Listing listing = lookUp(arrivals.stream().flatMap(it -> idsOf(it.event(), it.fields())));
+    List<NewEmail> emails = new ArrayList<>();
+    for (Arrival it : arrivals) {
+      var record = it.record();
+      try {
+        Envelope event = afterErasures(it.event(), it.fields(), listing);
+        emails.addAll(
+            withCopies(
+                email(event, it.fields(), record.key(), record.headers(), Origin.of(record))));
+      } catch (UnreadableRecord e) {
+        unreadable.accept(record, e);
+      }
+    }
+    return emails;
   }
 
   /**
@@ -57,14 +86,17 @@ public class NewEmails {
    * because it may record an erasure.
    */
   public List<NewEmail> of(Envelope event, Headers headers, @Nullable Origin origin) {
-    return withCopies(email(event, key(event), typed(headers, StoredHeaders.TYPE, event), origin));
+    StoredEvent fields = StoredEvent.of(event.data());
+    Envelope stored = afterErasures(event, fields, lookUp(idsOf(event, fields)));
+    return withCopies(
+        email(stored, fields, key(event), typed(headers, StoredHeaders.TYPE, event), origin));
   }
 
   /** Returns an operator's resend, which has no copy and waits for no missing event. */
   public NewEmail resend(Envelope event) {
     var position = new OrderPosition(StoredEvent.of(event.data()).sequence(), null, null);
     return new NewEmail(
-        withoutErasedData(event),
+        orders.isErased(event.orderId(), event.eventId(), event.data()) ? erased(event) : event,
         key(event),
         typed(new RecordHeaders(), StoredHeaders.TYPE, event),
         null,
@@ -72,42 +104,54 @@ public class NewEmails {
         position);
   }
 
+  private Listing lookUp(Stream<@Nullable UUID> ids) {
+    orders.refreshIfStale();
+    return orders.lookUp(ids);
+  }
+
+  private static Stream<@Nullable UUID> idsOf(Envelope event, StoredEvent fields) {
+    return Stream.of(
+        event.orderId(), event.eventId(), fields.uuid("emailId"), fields.uuid("previousEventId"));
+  }
+
   /**
    * An erased order that is lost in a restore and reported again has a new id. An email to another
    * recipient may have been erased without its order.
    */
-  private void followErasure(Envelope event, StoredEvent fields) {
-    orders.refreshIfStale();
-    if ((orders.isErased(null, event.eventId()) && !fields.hasOtherRecipient())
-        || orders.isErased(null, fields.uuid("previousEventId"))) {
+  private Envelope afterErasures(Envelope event, StoredEvent fields, Listing listing) {
+    if ((listing.isErased(event.eventId()) && !fields.hasOtherRecipient())
+        || listing.isErased(fields.uuid("previousEventId"))) {
       orders.addErased(List.of(event.orderId()));
     }
+    return listing.isErased(event.orderId(), event.eventId(), fields.uuid("emailId"))
+        ? erased(event)
+        : event;
+  }
+
+  private static Envelope erased(Envelope event) {
+    return new Envelope(
+        event.eventId(), event.orderId(), event.type(), ErasedPayload.of(event.data()));
   }
 
   private NewEmail email(
-      Envelope event, byte @Nullable [] key, Headers headers, @Nullable Origin origin) {
-    StoredEvent fields = StoredEvent.of(event.data());
-    followErasure(event, fields);
+      Envelope event,
+      StoredEvent fields,
+      byte @Nullable [] key,
+      Headers headers,
+      @Nullable Origin origin) {
     Instant occurredAt = StoredEvent.parseTime(StoredHeaders.text(headers, "ce_time"));
     if (occurredAt == null) {
       occurredAt = origin == null ? clock.instant() : origin.at();
     }
     var position = new OrderPosition(fields.sequence(), predecessor(event, fields), null);
     return new NewEmail(
-        withoutErasedData(event),
+        event,
         key,
         headers,
         origin,
         occurredAt,
         fields.reportedAt(event.type()),
         position);
-  }
-
-  private Envelope withoutErasedData(Envelope event) {
-    return orders.isErased(event.orderId(), event.eventId(), event.data())
-        ? new Envelope(
-            event.eventId(), event.orderId(), event.type(), ErasedPayload.of(event.data()))
-        : event;
   }
 
   /**

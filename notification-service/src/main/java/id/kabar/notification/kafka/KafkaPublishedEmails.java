@@ -26,14 +26,6 @@ class KafkaPublishedEmails implements PublishedEmails {
 
   @Override
   public void readFrom(Instant time, Consumer<List<NewEmail>> batches) {
-    topics.read(time, records -> batches.accept(records.stream().flatMap(this::emailsOf).toList()));
-  }
-
-  private Stream<NewEmail> emailsOf(ConsumerRecord<byte[], byte @Nullable []> record) {
-    try {
-      return emails.of(record).stream();
-    } catch (UnreadableRecord causedNoEmail) {
-      return Stream.of();
-    }
+    topics.read(time, records -> batches.accept(emails.of(records, (_, causedNoEmail) -> {})));
   }
 }

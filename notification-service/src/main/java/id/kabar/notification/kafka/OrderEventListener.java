@@ -113,14 +113,8 @@ class OrderEventListener extends AbstractConsumerSeekAware {
   }
 
   private void enqueue(List<ConsumerRecord<byte[], byte @Nullable []>> records) {
-    List<NewEmail> batch = new ArrayList<>(records.size());
-    for (ConsumerRecord<byte[], byte @Nullable []> record : records) {
-      try {
-        batch.addAll(emails.of(record));
-      } catch (UnreadableRecord e) {
-        deadLetters.addUnreadable(record, e.reason());
-      }
-    }
+    List<NewEmail> batch =
+        emails.of(records, (record, e) -> deadLetters.addUnreadable(record, e.reason()));
     if (!batch.isEmpty() && inbox.enqueue(batch) > 0) {
       sendLoop.wakeUp();
     }

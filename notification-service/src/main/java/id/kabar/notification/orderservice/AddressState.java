@@ -18,12 +18,7 @@ record AddressState(
     String order, String digest, @Nullable Instant confirmedAt, boolean correctionFailed) {
 
   /** The stored form of a state that order-service has listed. */
-  record Confirmed(UUID orderKey, String digest, Instant confirmedAt) {
-
-    boolean replaces(@Nullable Confirmed known) {
-      return known == null || (!equals(known) && !confirmedAt.isBefore(known.confirmedAt));
-    }
-  }
+  record Confirmed(String digest, Instant confirmedAt) {}
 
   static UUID keyOf(String order) {
     return UUID.nameUUIDFromBytes(("order:" + order).getBytes(UTF_8));

@@ -1,14 +1,21 @@
 package id.kabar.notification.orderservice;
 
+import static java.util.function.Function.identity;
+import static java.util.stream.Collectors.toMap;
+
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.orderservice.AddressState.Confirmed;
 import id.kabar.support.database.SqlFile;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The stored copy of {@link CorrectedOrders}, which all instances share. */
 final class CorrectedOrderTable {
@@ -17,8 +24,10 @@ final class CorrectedOrderTable {
       SqlFile.read(CorrectedOrderTable.class, "corrected-order-state.sql");
   private static final String ADD =
       SqlFile.read(CorrectedOrderTable.class, "add-corrected-orders.sql");
-  private static final String ADD_CONFIRMED =
-      SqlFile.read(CorrectedOrderTable.class, "add-confirmed-addresses.sql");
+  private static final String FINISH_PAGE =
+      SqlFile.read(CorrectedOrderTable.class, "finish-page.sql");
+  private static final String LATEST =
+      SqlFile.read(CorrectedOrderTable.class, "latest-corrected-orders.sql");
 
   /**
    * The state of the table.
@@ -26,8 +35,16 @@ final class CorrectedOrderTable {
    * @param completedOn the value of {@code database} when order-service's list was stored
    * @param database changes with every restart, failover and restore
    * @param rewound whether a restore was detected since the table has existed
+   * @param nextSince the cursor into order-service's list; null for its beginning
+   * @param ordersRestoredAt the restore of order-service's database that the cursor follows
    */
-  record State(long revision, @Nullable String completedOn, String database, boolean rewound) {
+  record State(
+      long revision,
+      @Nullable String completedOn,
+      String database,
+      boolean rewound,
+      @Nullable Instant nextSince,
+      @Nullable Instant ordersRestoredAt) {
 
     boolean isComplete() {
       return database.equals(completedOn);
@@ -54,31 +71,67 @@ final class CorrectedOrderTable {
     return jdbc.sql(STATE).query(State.class).single();
   }
 
-  List<UUID> idsFrom(long revision, boolean erased) {
-    return jdbc.sql("select order_id from corrected_order where revision >= ? and erased = ?")
-        .params(revision, erased)
-        .query((row, _) -> row.getObject(1, UUID.class))
+  /** The entries of these ids, without their addresses. */
+  Map<UUID, ListEntry> find(UUID[] ids) {
+    return jdbc
+        .sql("select order_id, erased from corrected_order where order_id = any(?)")
+        .param(ids)
+        .query((row, _) -> ListEntry.of(row.getObject(1, UUID.class), row.getBoolean(2)))
+        .list()
+        .stream()
+        .collect(toMap(ListEntry::id, identity()));
+  }
+
+  /** The latest entries that have changed after this revision, oldest first. */
+  List<ListEntry> latestAfter(long revision) {
+    return jdbc.sql(LATEST)
+        .param("revision", revision)
+        .param("limit", RecentEntries.LIMIT)
+        .query(ListEntry.class)
         .list();
   }
 
-  void add(Collection<UUID> ids, boolean erased) {
-    if (!ids.isEmpty()) {
-      jdbc.sql(ADD).param("ids", ids.toArray(UUID[]::new)).param("erased", erased).update();
+  void add(Collection<ListEntry> entries) {
+    if (!entries.isEmpty()) {
+      jdbc.sql(ADD).param("entries", rows(entries)).update();
     }
   }
 
-  void addConfirmed(Collection<Confirmed> addresses) {
-    if (!addresses.isEmpty()) {
-      jdbc.sql(ADD_CONFIRMED).param("addresses", Rows.of(addresses)).update();
-    }
+  /**
+   * Stores a page, its tasks and the next cursor in one round trip, which is one transaction.
+   *
+   * @param state from before the page was requested
+   * @param corrected the orders whose waiting emails are retried
+   */
+  void addPage(State state, ListPage page, List<UUID> corrected) {
+    Instant restoredAt = page.restoredAt() == null ? state.ordersRestoredAt() : page.restoredAt();
+    jdbc.sql(ADD + ";" + FINISH_PAGE)
+        .param("entries", rows(page.entries()))
+        .param("since", Objects.toString(state.nextSince(), null))
+        .param("next", page.next().toString())
+        .param("ordersRestoredAt", Objects.toString(restoredAt, null))
+        .param("corrected", corrected.toArray(UUID[]::new))
+        .param(
+            "formerAddresses", JsonMapper.shared().writeValueAsString(page.erasedFormerAddresses()))
+        .update();
+  }
+
+  /** One statement cannot write a row twice. */
+  private static String rows(Collection<ListEntry> entries) {
+    return Rows.of(
+        entries.stream().collect(toMap(ListEntry::id, identity(), ListEntry::merge)).values());
   }
 
   Optional<Confirmed> confirmed(UUID orderKey) {
-    return jdbc.sql(
-            "select order_key, digest, confirmed_at from confirmed_address where order_key = ?")
+    return jdbc.sql("select digest, confirmed_at from confirmed_address where order_key = ?")
         .param(orderKey)
         .query(Confirmed.class)
         .optional();
+  }
+
+  /** Makes all instances request the whole list, and emails wait for its last page. */
+  void startOver() {
+    jdbc.sql("update corrected_order_state set next_since = null, completed_on = ''").update();
   }
 
   /** Has no effect on a database that has changed since the state was read. */

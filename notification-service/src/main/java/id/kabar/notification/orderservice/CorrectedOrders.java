@@ -1,26 +1,16 @@
 package id.kabar.notification.orderservice;
 
 import static java.util.Objects.requireNonNullElse;
-import static java.util.function.Predicate.not;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
-import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.AddressState.Confirmed;
+import id.kabar.notification.orderservice.CorrectedOrderTable.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,10 +28,11 @@ import tools.jackson.databind.node.ObjectNode;
  * does not affect its order.
  *
  * <p>The list is requested from order-service and does not travel through Kafka, where it would
- * queue behind the very events that it corrects. It only grows, and is the union of
- * order-service's, the stored one and the one in memory, so it survives a restore of either
- * database. Sending depends on the request only if the stored list may have lost entries, or while
- * order-service recovers its own from the shop's outbox.
+ * queue behind the very events that it corrects. The stored copy only grows, so it survives a restore
+ * of order-service's database. Its cursor is stored with it, so whatever a restore removes here is
+ * requested again, and the {@link RecentEntries} are written back in case both have lost them.
+ * Sending depends on the request only if the stored list may lack entries, or while order-service
+ * recovers its own from the shop's outbox.
  */
 @Component
 public class CorrectedOrders {
@@ -57,40 +48,23 @@ public class CorrectedOrders {
   /** Small enough for the timeout. */
   private static final int PAGE_SIZE = 500;
 
+  /** Without new entries, the cursor moves only by this much, so most requests write nothing. */
+  private static final Duration CURSOR_STEP = Duration.ofSeconds(30);
+
   private static final String UNAVAILABLE =
       "the list of corrected and erased orders is unavailable";
-
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Page(
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> orderIds,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> eventIds,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> erasedOrderIds,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> erasedEventIds,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<AddressState> addresses,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> failedCorrections,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<FormerAddress> erasedFormerAddresses,
-      @Nullable Boolean recovering,
-      Instant next,
-      @Nullable Boolean more) {}
-
-  /** An erasure with {@code formerOnly} that order-service has repeated after a restore. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record FormerAddress(UUID salt, String digest, Set<UUID> keptIds) {}
 
   private enum Received {
     NOTHING,
     PART,
-    ALL
+    ALL,
+    /** A restore has replaced order-service's list, which may have new entries before the cursor. */
+    OTHER_LIST
   }
 
   private final OrderServiceClient client;
   private final CorrectedOrderTable table;
-  private final Set<UUID> corrected = ConcurrentHashMap.newKeySet();
-  private final Set<UUID> erased = ConcurrentHashMap.newKeySet();
-  private final Map<UUID, Confirmed> confirmed = new HashMap<>();
-  private final Set<FormerAddress> formerAddresses = ConcurrentHashMap.newKeySet();
-
-  private final BlockingQueue<UUID> changedOrders = new LinkedBlockingQueue<>();
+  private final RecentEntries recent = new RecentEntries();
 
   /** Fair, so that a sender waits for one page and not for the whole list. */
   private final ReentrantLock updating = new ReentrantLock(true);
@@ -99,22 +73,32 @@ public class CorrectedOrders {
   private volatile boolean current;
   private volatile boolean recovering;
   private long requestAt = System.nanoTime();
-  private Instant since = Instant.EPOCH;
-  private CorrectedOrderTable.@Nullable State merged;
+  private @Nullable State followed;
 
   public CorrectedOrders(OrderServiceClient client, JdbcClient jdbc) {
     this.client = client;
     this.table = new CorrectedOrderTable(jdbc);
   }
 
-  /** Returns whether the address was corrected, according to the latest refresh. */
-  public boolean isCorrected(UUID order, UUID event) {
-    return corrected.contains(order) || corrected.contains(event);
+  /** Looks the ids up in one query, as of the latest refresh. Skips nulls. */
+  public Listing lookUp(Stream<@Nullable UUID> ids) {
+    return new Listing(table.find(ids.filter(Objects::nonNull).toArray(UUID[]::new)), recent);
   }
 
-  /** Also covers a failed correction, and an order that was lost and reported again. */
-  public boolean mayBeCorrected(String numberOrId) {
-    return corrected.contains(AddressState.keyOf(numberOrId));
+  /** Whether a stored email was erased, also as a requested email without its order. */
+  public boolean isErased(@Nullable UUID order, @Nullable UUID event, byte @Nullable [] payload) {
+    UUID email = Listing.emailIdOf(payload);
+    return lookUp(Stream.of(order, event, email)).isErased(order, event, email);
+  }
+
+  /**
+   * Refreshes the list and looks the ids up, before an email is sent.
+   *
+   * @throws OrderLookupFailed if the list may lack entries
+   */
+  public Listing lookUpCurrent(Stream<@Nullable UUID> ids) {
+    requireCurrent();
+    return forSending(() -> lookUp(ids));
   }
 
   /**
@@ -124,7 +108,7 @@ public class CorrectedOrders {
    */
   public ObjectNode withoutDoubt(String numberOrId, Supplier<ObjectNode> request) {
     // Read first: otherwise a correction in between would appear to be lost.
-    Optional<Confirmed> known = confirmed(numberOrId);
+    Optional<Confirmed> known = forSending(() -> table.confirmed(AddressState.keyOf(numberOrId)));
     ObjectNode fields = request.get();
     if (fields.hasNonNull("addressState")
         && !fields.path("customerEmail").asString("").equals(OrderService.ERASED)) {
@@ -140,43 +124,35 @@ public class CorrectedOrders {
     return fields;
   }
 
-  private Optional<Confirmed> confirmed(String numberOrId) {
+  private static <T> T forSending(Supplier<T> query) {
     try {
-      return table.confirmed(AddressState.keyOf(numberOrId));
+      return query.get();
     } catch (DataAccessException e) {
       throw new OrderLookupFailed(UNAVAILABLE, false);
     }
   }
 
-  /** Returns whether the customer was erased, according to the latest refresh. */
-  public boolean isErased(@Nullable UUID order, @Nullable UUID event) {
-    return (order != null && erased.contains(order)) || (event != null && erased.contains(event));
-  }
-
-  /** Also covers a requested email that was erased without its order. */
-  public boolean isErased(@Nullable UUID order, @Nullable UUID event, byte @Nullable [] payload) {
-    return isErased(order, event)
-        || (!erased.isEmpty() && isErased(StoredEvent.of(payload).uuid("emailId"), null));
-  }
-
-  /** The caller removes those that it has applied. */
-  public Set<FormerAddress> formerAddresses() {
-    return formerAddresses;
-  }
-
-  /** Adds the orders whose address may have changed since the last call; after a start, all. */
-  public void drainChangedOrdersTo(Collection<UUID> orders) {
-    changedOrders.drainTo(orders);
-  }
-
   /** Records corrections, so that they take effect at once and survive a restart. */
   public void add(List<UUID> orders) {
-    locked(() -> store(orders, false));
+    store(orders, false);
   }
 
   /** Records erasures permanently. */
   public void addErased(Collection<UUID> ids) {
-    locked(() -> store(ids, true));
+    store(ids, true);
+  }
+
+  /** Under the lock, so that no refresh can write the recent entries back without these. */
+  private void store(Collection<UUID> ids, boolean erased) {
+    updating.lock();
+    try {
+      List<ListEntry> added =
+          ids.stream().map(id -> ListEntry.of(id, erased)).filter(recent::isNew).toList();
+      table.add(added);
+      recent.addAll(added);
+    } finally {
+      updating.unlock();
+    }
   }
 
   /**
@@ -185,20 +161,16 @@ public class CorrectedOrders {
    * @throws OrderLookupFailed if the list may lack entries
    */
   public void requireCurrent() {
-    try {
-      if (!refreshIfStale()) {
-        throw new OrderLookupFailed(
-            "the database was restarted or restored, and emails wait for the list of corrected and erased orders: "
-                + client
-                    .failure()
-                    .orElse(
-                        recovering
-                            ? "order-service is recovering it from the shop's outbox"
-                            : "order-service has not returned it yet"),
-            false);
-      }
-    } catch (DataAccessException e) {
-      throw new OrderLookupFailed(UNAVAILABLE, false);
+    if (!forSending(this::refreshIfStale)) {
+      throw new OrderLookupFailed(
+          "the database was restarted or restored, and emails wait for the list of corrected and erased orders: "
+              + client
+                  .failure()
+                  .orElse(
+                      recovering
+                          ? "order-service is recovering it from the shop's outbox"
+                          : "order-service has not returned it yet"),
+          false);
     }
   }
 
@@ -207,7 +179,7 @@ public class CorrectedOrders {
    * transaction.
    *
    * @return false if a restore may have removed entries, and order-service has not returned its
-   *     whole list since
+   *     last page since
    */
   public boolean refreshIfStale() {
     if (isDue(refreshAt)) {
@@ -239,14 +211,13 @@ public class CorrectedOrders {
   }
 
   private Received update(boolean mayRequest) {
-    CorrectedOrderTable.State state = table.state();
-    if (merged == null || !state.continues(merged)) {
-      mergeWithTable();
-    } else if (state.revision() > merged.revision()) {
-      readFrom(merged.revision() + 1);
+    State state = table.state();
+    follow(state);
+    Received received = mayRequest && client.isConfigured() ? request(state) : Received.NOTHING;
+    if (received == Received.OTHER_LIST) {
+      table.startOver();
+      return update(true);
     }
-    merged = state;
-    Received received = mayRequest && client.isConfigured() ? request() : Received.NOTHING;
     if (received == Received.ALL && !recovering && !state.isComplete()) {
       table.markComplete(state);
     }
@@ -257,80 +228,51 @@ public class CorrectedOrders {
     return received;
   }
 
-  /** Reads the whole table, and writes back what a restore has removed. */
-  private void mergeWithTable() {
-    Set<UUID> storedErased = new HashSet<>(table.idsFrom(0, true));
-    Set<UUID> stored = new HashSet<>(table.idsFrom(0, false));
-    erased.addAll(storedErased);
-    corrected.addAll(stored);
-    corrected.removeAll(erased);
-    table.addConfirmed(confirmed.values());
-    table.add(erased.stream().filter(not(storedErased::contains)).toList(), true);
-    table.add(corrected.stream().filter(not(stored::contains)).toList(), false);
+  /** Writes back what a restore may have removed, and reads what other instances have added. */
+  private void follow(State state) {
+    if (followed == null || !state.continues(followed)) {
+      table.add(recent.all());
+      recent.addAll(table.latestAfter(-1));
+    } else if (state.revision() > followed.revision()) {
+      recent.addAll(table.latestAfter(followed.revision()));
+    }
+    followed = state;
   }
 
-  /** Reads what other instances have added. */
-  private void readFrom(long revision) {
-    corrected.addAll(table.idsFrom(revision, false));
-    erased.addAll(table.idsFrom(revision, true));
-  }
-
-  /** Requests the next page. The client logs a failure. */
-  private Received request() {
+  /** Requests the page at the stored cursor. The client logs a failure. */
+  private Received request(State state) {
+    Instant since = requireNonNullElse(state.nextSince(), Instant.EPOCH);
+    ListPage page;
     try {
-      Page page =
+      page =
           client.list(
-              Page.class,
+              ListPage.class,
               TIMEOUT,
               "/corrected-orders?since={since}&limit={limit}",
               since,
               PAGE_SIZE);
-      store(concat(page.erasedOrderIds(), page.erasedEventIds()), true);
-      store(concat(page.orderIds(), page.eventIds()), false);
-      storeAddresses(page);
-      formerAddresses.addAll(page.erasedFormerAddresses());
-      recovering = Boolean.TRUE.equals(page.recovering());
-      since = page.next();
-      return Boolean.TRUE.equals(page.more()) ? Received.PART : Received.ALL;
     } catch (OrderServiceException e) {
       requestAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
       return Received.NOTHING;
     }
-  }
-
-  private void storeAddresses(Page page) {
-    List<Confirmed> changed =
-        page.addresses().stream()
-            .map(
-                it ->
-                    new Confirmed(
-                        AddressState.keyOf(it.order()),
-                        it.digest(),
-                        requireNonNullElse(it.confirmedAt(), Instant.EPOCH)))
-            .filter(it -> it.replaces(confirmed.get(it.orderKey())))
-            .toList();
-    table.addConfirmed(changed);
-    store(
-        concat(
-            changed.stream().map(Confirmed::orderKey).toList(),
-            page.failedCorrections().stream().map(AddressState::keyOf).toList()),
-        false);
-    changed.forEach(it -> confirmed.put(it.orderKey(), it));
-    if (!changed.isEmpty()) { // consecutive pages overlap
-      changedOrders.addAll(page.orderIds());
+    if (state.nextSince() != null
+        && page.restoredAt() != null
+        && !page.restoredAt().equals(state.ordersRestoredAt())) {
+      return Received.OTHER_LIST;
     }
-  }
-
-  /** Returns the ids that were new. */
-  private List<UUID> store(Collection<UUID> ids, boolean erasure) {
-    Set<UUID> known = erasure ? erased : corrected;
-    List<UUID> added =
-        ids.stream().filter(id -> !known.contains(id) && !erased.contains(id)).toList();
-    if (!added.isEmpty()) {
-      table.add(added, erasure);
-      known.addAll(added);
+    boolean more = Boolean.TRUE.equals(page.more());
+    // Consecutive pages overlap.
+    List<ListEntry> added = page.entries().stream().filter(recent::isNew).toList();
+    if (more
+        || !added.isEmpty()
+        || !page.erasedFormerAddresses().isEmpty()
+        || Duration.between(since, page.next()).abs().compareTo(CURSOR_STEP) > 0) {
+      boolean addressChanged = added.stream().anyMatch(it -> it.digest() != null);
+      table.addPage(state, page, addressChanged ? page.orderIds() : List.of());
+      recent.addAll(added);
     }
-    return added;
+    recovering = Boolean.TRUE.equals(page.recovering());
+    return more ? Received.PART : Received.ALL;
   }
 
   private <T> T locked(Supplier<T> action) {
@@ -344,9 +286,5 @@ public class CorrectedOrders {
 
   private static boolean isDue(long nanoTime) {
     return System.nanoTime() - nanoTime >= 0;
-  }
-
-  private static List<UUID> concat(List<UUID> first, List<UUID> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
   }
 }

@@ -68,9 +68,8 @@ class Drafts {
     Outgoing content = null;
     try {
       corrected.refreshAhead(); // so that the emails with a permit need not wait for that list
-      if (!email.lane().isLarge()
-          && onlyErasureCanChange(event)
-          && !composer.isListedAsErased(email.envelope())) {
+      if (!email.lane().isLarge() && onlyErasureCanChange(event)) {
+        corrected.requireCurrent(); // may wait for order-service, so not under the lock
         content = warnings.during(() -> composeAlone(event, email.form(), maxWait)).orElse(null);
       }
     } catch (RuntimeException e) {

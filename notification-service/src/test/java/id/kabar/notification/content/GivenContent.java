@@ -1,6 +1,7 @@
 package id.kabar.notification.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 
 import id.kabar.notification.attachment.Downloads;
@@ -92,7 +93,7 @@ public final class GivenContent {
   EmailComposer composer(OrderService orders, Downloads downloads) {
     var messages = new MessageEmails(downloads, templates, email);
     return new EmailComposer(
-        kinds, templates, renderer, messages, orders, mock(CorrectedOrders.class));
+        kinds, templates, renderer, messages, orders, mock(CorrectedOrders.class, RETURNS_MOCKS));
   }
 
   /** Returns the example of a kind with some fields replaced; ' stands for " in the JSON. */

@@ -142,6 +142,7 @@ class ErasureIT extends RunningService {
   @Test
   void unreadableEventIsCopiedWithoutPersonalDataAndClosed() {
     erase();
+    jdbc.sql("delete from corrected_order_task").update(); // the erasure was long ago
 
     records().value(order.toString(), "not JSON, but " + address, "id.kabar.OrderPaid.v1");
 
@@ -214,7 +215,7 @@ class ErasureIT extends RunningService {
 
     assertThat(database.columnsWith(address)).isEmpty();
     assertThat(stateOf(event)).isEqualTo("ERASED");
-    assertThat(corrected.isErased(order, null)).isFalse();
+    assertThat(corrected.isErased(order, null, null)).isFalse();
   }
 
   @Test

@@ -2,6 +2,7 @@ package id.kabar.notification.inbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 
 import id.kabar.notification.content.EmailKinds;
@@ -27,7 +28,7 @@ class NewEmailsTest {
             UUID.randomUUID(), UUID.randomUUID(), EventTypes.RECEIPT, "{}".getBytes(UTF_8));
 
     List<NewEmail> emails =
-        new NewEmails(kinds, mock(), GivenSettings.notification(), Clock.systemUTC())
+        new NewEmails(kinds, mock(RETURNS_MOCKS), GivenSettings.notification(), Clock.systemUTC())
             .of(event, new RecordHeaders(), null);
 
     assertThat(emails)

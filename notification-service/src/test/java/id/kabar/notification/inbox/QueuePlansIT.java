@@ -5,12 +5,15 @@ import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.upTo;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.erasure.GivenErasures;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.support.database.SqlFile;
@@ -291,12 +294,11 @@ class QueuePlansIT {
     Runnable search =
         () -> {
           found.clear();
-          found.addAll(ofErasedOrders("waiting-emails", new UUID(0, 0)));
-          found.addAll(ofErasedOrders("dead-letters", 0L));
+          found.addAll(ofErasedOrders("waiting-emails", email, new UUID(0, 0)));
+          found.addAll(ofErasedOrders("dead-letters", email, 0L));
         };
     planOnEmptyTables(search);
     fill(20_000);
-    store.run("insert into corrected_order (order_id, erased) values (?, true)", email);
     NewEmail waiting = requested("{\"emailId\":\"" + email + "\", no JSON: \0\u00ff");
     NewEmail failed = requested("{\"emailId\": \"" + email + "\"}");
     store.enqueue(waiting, failed, requested("{\"emailId\":\"" + "-".repeat(36) + "\"}"));
@@ -307,10 +309,31 @@ class QueuePlansIT {
     assertThat(found).containsExactly(id(waiting), id(failed));
   }
 
-  private List<UUID> ofErasedOrders(String rows, Object after) {
+  @Test
+  void idleErasuresAndTheCheckOfAnEmailDoNotReadTheErasedOrders() {
+    OrderServiceClient unconfigured = mock();
+    var list = new CorrectedOrders(unconfigured, store.jdbc);
+    Runnable reapply = GivenErasures.task(store, list);
+    UUID order = nextId();
+    Runnable work =
+        () -> {
+          reapply.run();
+          assertThat(list.isErased(order, nextId(), null)).isFalse();
+        };
+    planOnEmptyTables(work);
+    fill(2_000);
+    store.run(
+        "insert into corrected_order select gen_random_uuid(), true from generate_series(1, 20000)");
+    store.run("truncate corrected_order_task");
+    work.run(); // planning reads buffers too
+
+    assertReadsAtMost(30, work);
+  }
+
+  private List<UUID> ofErasedOrders(String rows, UUID erased, Object after) {
     return store.statements.query(
         SqlFile.read(GivenErasures.class, rows + "-of-erased-orders.sql"),
-        Map.of("after", after),
+        Map.of("after", after, "erased", new UUID[] {erased}),
         (row, _) -> row.getObject("event_id", UUID.class));
   }
 

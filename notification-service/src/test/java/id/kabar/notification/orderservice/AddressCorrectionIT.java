@@ -7,6 +7,7 @@ import id.kabar.notification.RunningService;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -30,7 +31,7 @@ class AddressCorrectionIT extends RunningService {
     awaitDeadLetter(event, "OPEN REJECTED");
     PROVIDER.reset();
     ORDERS.corrected(order, RIGHT);
-    eventually().until(() -> corrected.refreshIfStale() && corrected.isCorrected(order, event));
+    eventually().until(() -> corrected.refreshIfStale() && isListed(corrected, order));
 
     post("/dead-letters/" + idOf(event) + "/replay", null).expect(200);
 
@@ -48,8 +49,8 @@ class AddressCorrectionIT extends RunningService {
             GivenClient.with(Map.of("orders.url", "http://127.0.0.1:" + Ports.free())), jdbc);
     started.requireCurrent();
 
-    assertThat(started.isCorrected(order, event)).isTrue();
-    assertThat(started.isCorrected(UUID.randomUUID(), event)).isFalse();
+    assertThat(isListed(started, order)).isTrue();
+    assertThat(isListed(started, UUID.randomUUID())).isFalse();
   }
 
   @Test
@@ -57,7 +58,7 @@ class AddressCorrectionIT extends RunningService {
     UUID order = paidOrder(event);
     awaitSent(event);
     ORDERS.corrected(order, RIGHT);
-    eventually().until(() -> corrected.refreshIfStale() && corrected.isCorrected(order, event));
+    eventually().until(() -> corrected.refreshIfStale() && isListed(corrected, order));
     UUID key = UUID.randomUUID();
     String resend =
         "{\"to\":\"books@example.com\",\"reason\":\"requested\",\"key\":\"" + key + "\"}";
@@ -90,5 +91,9 @@ class AddressCorrectionIT extends RunningService {
         .readTree(PROVIDER.callsOf(email).getLast().getBodyAsString())
         .get("to")
         .asString();
+  }
+
+  private static boolean isListed(CorrectedOrders list, UUID order) {
+    return list.lookUp(Stream.of(order)).isListed(order);
   }
 }

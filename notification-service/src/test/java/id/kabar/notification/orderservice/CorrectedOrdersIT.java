@@ -6,26 +6,31 @@ import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
+import static java.time.temporal.ChronoUnit.MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import id.kabar.notification.orderservice.CorrectedOrderTasks.FormerAddress;
 import id.kabar.notification.store.GivenStore;
-import id.kabar.testservers.Database;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.util.ReflectionTestUtils;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Corrections and erasures survive a restore of either database. */
 @Tag("slow")
@@ -35,7 +40,11 @@ class CorrectedOrdersIT {
   private static final WireMockServer ORDER_SERVICE =
       new WireMockServer(wireMockConfig().dynamicPort().bindAddress("127.0.0.1"));
 
-  private static SingleConnectionDataSource connection;
+  private static final Instant EARLIER = Instant.parse("2026-01-01T00:00:00Z");
+  private static final Instant LATER = EARLIER.plusSeconds(3600);
+
+  private static GivenStore store;
+  private static CorrectedOrderTasks tasks;
   private static JdbcClient jdbc;
 
   private final UUID corrected = UUID.randomUUID();
@@ -44,21 +53,20 @@ class CorrectedOrdersIT {
   @BeforeAll
   static void start() {
     ORDER_SERVICE.start();
-    Database database = GivenStore.migratedDatabase();
-    connection =
-        new SingleConnectionDataSource(
-            database.jdbcUrl(), database.user(), database.password(), true);
-    jdbc = JdbcClient.create(connection);
+    store = new GivenStore(GivenStore.migratedDatabase());
+    tasks = store.create(CorrectedOrderTasks.class);
+    jdbc = store.jdbc;
   }
 
   @AfterAll
   static void stop() {
     ORDER_SERVICE.stop();
-    connection.destroy();
+    store.close();
   }
 
   @BeforeEach
   void backUpBeforeACorrectionAndAnErasure() {
+    run("truncate corrected_order, confirmed_address, corrected_order_task");
     respond(list(""));
     startInstance();
     run("drop table if exists backup; create table backup as table corrected_order_state");
@@ -115,7 +123,7 @@ class CorrectedOrdersIT {
   void refreshAheadReceivesTheListBeforeItIsStale() {
     var unchanged = ORDER_SERVICE.stubFor(get(anyUrl()).willReturn(list("")));
     CorrectedOrders instance = startInstance();
-    assertThat(instance.isErased(erased, null)).isFalse();
+    assertThat(instance.isErased(erased, null, null)).isFalse();
     ORDER_SERVICE.removeStub(unchanged);
 
     ReflectionTestUtils.setField(
@@ -123,7 +131,7 @@ class CorrectedOrdersIT {
 
     instance.refreshAhead();
 
-    assertThat(instance.isErased(erased, null)).isTrue();
+    assertThat(instance.isErased(erased, null, null)).isTrue();
   }
 
   @Test
@@ -142,7 +150,7 @@ class CorrectedOrdersIT {
     startInstance().addErased(List.of(corrected));
 
     other.refresh();
-    assertThat(other.isErased(corrected, null)).isTrue();
+    assertThat(other.isErased(corrected, null, null)).isTrue();
   }
 
   @Test
@@ -157,6 +165,7 @@ class CorrectedOrdersIT {
   @Test
   void listIsRequestedInPagesAndEmailsWaitForTheLastOneAfterARestore() {
     restoreNotifications();
+    run("update corrected_order_state set next_since = null");
     Instant second = Instant.EPOCH.plusSeconds(1);
     Instant third = Instant.EPOCH.plusSeconds(2);
     respond(serviceUnavailable());
@@ -185,33 +194,183 @@ class CorrectedOrdersIT {
   }
 
   @Test
-  void runningInstanceReadsOnlyTheEntriesThatChanged() {
+  void runningInstanceWritesBackOnlyTheEntriesThatItHasSeenChange() {
     CorrectedOrders running = startInstance();
     running.refresh();
     UUID unannounced = UUID.randomUUID();
-    run(
-        "insert into corrected_order (order_id, erased) values ('%s', true)"
-            .formatted(unannounced));
-
+    store.run("insert into corrected_order (order_id, erased) values (?, true)", unannounced);
     startInstance().addErased(List.of(corrected));
     running.refresh();
+    respond(list(""));
 
-    assertThat(running.isErased(corrected, null)).isTrue();
-    assertThat(running.isErased(unannounced, null)).isFalse();
+    restoreNotifications();
+    running.refresh();
+
+    assertThat(store.texts("select order_id from corrected_order where erased"))
+        .containsExactlyInAnyOrder(corrected.toString(), erased.toString());
+  }
+
+  @Test
+  void newInstanceWritesBackTheLatestEntriesAndTheirAddresses() {
+    startInstance()
+        .addErased(Stream.generate(UUID::randomUUID).limit(RecentEntries.LIMIT).toList());
+    respond(list(address("new", LATER)));
+    startInstance();
+    respond(list(address("old", EARLIER))); // order-service has lost the correction
+    CorrectedOrders started = startInstance();
+
+    restoreNotifications();
+    started.refresh();
+
+    assertThat(store.texts("select digest from confirmed_address")).containsExactly("new");
+    assertThat(store.texts("select count(*) from corrected_order"))
+        .containsExactly(String.valueOf(RecentEntries.LIMIT));
+    assertThat(started.isErased(erased, null, null)).as("an older entry").isFalse();
+  }
+
+  @Test
+  void erasureAppliesBetweenAFailoverAndTheNextRefresh() {
+    CorrectedOrders running = startInstance();
+
+    restoreNotifications();
+
+    assertThat(running.isErased(erased, null, null)).isTrue();
+  }
+
+  @Test
+  void newInstanceContinuesAtTheStoredCursor() {
+    setCursor(EARLIER);
+    respond(serviceUnavailable());
+    respondToPage(EARLIER, "{'erasedOrderIds':['%s'],'next':'%s'}".formatted(erased, LATER));
+    startInstance();
+    respondToPage(LATER, "{'orderIds':['%s'],'next':'%s'}".formatted(corrected, LATER));
+
+    assertKnowsBoth(startInstance());
+  }
+
+  @Test
+  void runningInstanceRequestsAgainWhatARestoreRemoved() {
+    CorrectedOrders running = startInstance();
+    UUID old = UUID.randomUUID();
+    respond(list(""));
+    respondToPage(EARLIER, "{'erasedOrderIds':['%s'],'next':'%s'}".formatted(old, LATER));
+
+    restoreNotifications();
+    setCursor(EARLIER);
+    running.refresh();
+
+    assertThat(running.isErased(old, null, null)).isTrue();
+  }
+
+  @Test
+  void pageDoesNotMoveACursorThatAFailoverHasMovedBack() {
+    var table = new CorrectedOrderTable(jdbc);
+    CorrectedOrderTable.State beforeRequest = table.state();
+    setCursor(EARLIER);
+
+    String page = "{\"next\":\"%s\"}".formatted(Instant.now());
+    table.addPage(beforeRequest, JsonMapper.shared().readValue(page, ListPage.class), List.of());
+
+    assertThat(table.state().nextSince()).isEqualTo(EARLIER);
+  }
+
+  @Test
+  void pageThatCannotBeStoredWholeLeavesNothing() {
+    setCursor(EARLIER);
+    respond(list("'erasedOrderIds':['%s'],'erasedFormerAddresses':[{}],".formatted(erased)));
+
+    assertThatThrownBy(CorrectedOrdersIT::startInstance).isInstanceOf(DataAccessException.class);
+
+    assertThat(store.texts("select order_id from corrected_order")).isEmpty();
+    assertThat(new CorrectedOrderTable(jdbc).state().nextSince()).isEqualTo(EARLIER);
+  }
+
+  @Test
+  void requestWithoutNewEntriesWritesNothing() {
+    CorrectedOrders running = startInstance();
+    List<String> revision = store.texts("select revision from corrected_order_state");
+
+    running.refresh();
+
+    assertThat(store.texts("select revision from corrected_order_state")).isEqualTo(revision);
+  }
+
+  @Test
+  void emailsWaitForTheWholeListAfterARestoreOfOrders() {
+    String restored = "'restoredAt':'%s',".formatted(Instant.now().truncatedTo(MICROS));
+    respond(list(restored));
+    respondToPage(Instant.EPOCH, "{%s'more':true,'next':'%s'}".formatted(restored, EARLIER));
+    respondToPage(EARLIER, "no list");
+    CorrectedOrders instance = startInstance();
+    assertThat(instance.refreshIfStale()).isFalse();
+
+    respondToPage(
+        EARLIER,
+        "{%s'orderIds':['%s'],'erasedOrderIds':['%s'],'next':'%s'}"
+            .formatted(restored, corrected, erased, LATER));
+    instance.refresh();
+
+    assertKnowsBoth(instance);
+    assertThat(new CorrectedOrderTable(jdbc).state().nextSince()).isEqualTo(LATER);
+  }
+
+  @Test
+  void tasksOutliveTheInstanceThatStoredTheirPage() {
+    var former = new FormerAddress(UUID.randomUUID(), "digest", Set.of(corrected));
+    respond(
+        list(
+            "'orderIds':['%s'],'erasedOrderIds':['%s'],'erasedFormerAddresses':[%s],%s"
+                .formatted(
+                    corrected,
+                    erased,
+                    JsonMapper.shared().writeValueAsString(former),
+                    address("new", Instant.now().truncatedTo(MICROS)))));
+    startInstance();
+    startInstance(); // receives the same page
+
+    assertThat(runTasks(List.of(corrected))).containsExactly(corrected, erased, former);
+    assertThat(runTasks(List.of())).containsExactly(corrected, erased, former);
+    run("update corrected_order_task set repeat_until = now() - interval '1 second'");
+    assertThat(runTasks(List.of(erased))).containsExactly(erased, former);
+    assertThat(runTasks(List.of())).containsExactly(erased);
+    assertThat(runTasks(List.of())).isEmpty();
+  }
+
+  /** Returns the subjects of all tasks. */
+  private static List<Object> runTasks(List<UUID> unfinished) {
+    List<Object> subjects = new ArrayList<>();
+    CorrectedOrderTasks.Work work =
+        ids -> {
+          subjects.addAll(ids);
+          return unfinished;
+        };
+    tasks.runCorrections(work);
+    tasks.runErasures(work);
+    tasks.runFormerAddresses(subjects::add);
+    return subjects;
+  }
+
+  private static String address(String digest, Instant confirmedAt) {
+    return "'addresses':[{'order':'INV/1','digest':'%s','confirmedAt':'%s','correctionFailed':false}],"
+        .formatted(digest, confirmedAt);
+  }
+
+  private static void setCursor(Instant since) {
+    store.run("update corrected_order_state set next_since = ?::timestamptz", since.toString());
   }
 
   private void assertKnowsBoth(CorrectedOrders instance) {
     instance.requireCurrent();
-    assertThat(instance.isCorrected(corrected, UUID.randomUUID())).isTrue();
-    assertThat(instance.isErased(erased, null)).isTrue();
-    assertThat(instance.isErased(corrected, UUID.randomUUID())).isFalse();
+    assertThat(instance.lookUp(Stream.of(corrected)).isListed(corrected)).isTrue();
+    assertThat(instance.isErased(erased, null, null)).isTrue();
+    assertThat(instance.isErased(corrected, UUID.randomUUID(), null)).isFalse();
   }
 
   /** Truncating gives the ledger a new file, as a restore does. */
   private static void restoreNotifications() {
     run(
         """
-        truncate processed_event, corrected_order, corrected_order_state cascade;
+        truncate processed_event, corrected_order, confirmed_address, corrected_order_state cascade;
         insert into corrected_order_state table backup
         """);
   }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,7 @@ class LostOrderIT extends RunningService {
         .singleElement()
         .asString()
         .contains(OrderService.ERASED);
-    assertThat(corrected.isErased(reportedAgain, null)).isTrue();
+    assertThat(corrected.isErased(reportedAgain, null, null)).isTrue();
   }
 
   @ParameterizedTest
@@ -226,7 +227,8 @@ class LostOrderIT extends RunningService {
         .until(
             () -> {
               corrected.refresh();
-              return corrected.mayBeCorrected("INV/" + reportedAgain);
+              UUID key = Listing.keyOf("INV/" + reportedAgain);
+              return corrected.lookUp(Stream.of(key)).isListed(key);
             });
   }
 

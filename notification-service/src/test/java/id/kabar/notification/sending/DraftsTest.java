@@ -76,7 +76,7 @@ class DraftsTest {
     """)
   void onlyASmallOriginalMessageWithoutAnOrderIsComposedAhead(
       String fields, boolean ofOrder, Lane lane, boolean erased, boolean composed) {
-    when(composer.isListedAsErased(any())).thenReturn(erased);
+    when(composer.compose(any(), any())).thenReturn(Optional.ofNullable(erased ? null : MESSAGE));
     String json = fields.replace("ID", "\"" + UUID.randomUUID() + "\"");
 
     assertThat(draft(GivenEmails.requested(json, ofOrder, lane)).content())

@@ -45,7 +45,11 @@ final class Sender {
     world.relay.publish();
     NewEmails reader = world.notificationService.beans().getBean(NewEmails.class);
     List<NewEmail> emails =
-        world.kafka.poll().stream().flatMap(record -> reader.of(record).stream()).toList();
+        reader.of(
+            world.kafka.poll(),
+            (_, unreadable) -> {
+              throw unreadable;
+            });
     if (!emails.isEmpty()) {
       sending.enqueue(emails);
     }
