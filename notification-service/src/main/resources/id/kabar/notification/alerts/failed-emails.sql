@@ -2,16 +2,26 @@
 -- The reply is null where it cannot make the failure routine: for the shop's copy, and for an email that may have arrived.
 with failed as (
     select event_id, cause, detail, last_failed_at, true as open
-    from dead_letter_status(
+    from open_dead_letter_actors(
         :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
-    where state = 'OPEN' and next_actor = 'PERSON'
+    where next_actor = 'PERSON'
     union all
     select event_id, cause, detail, last_failed_at, false
     from dead_letter
     where settled_at > now() - interval '1 hour' and last_failed_at > now() - interval '1 hour'
+), ledger as materialized (
+    select sent_at as begins_at from processed_event where state = 'SENT' and copy_of is null order by sent_at limit 1
+), older_copies as materialized ( -- prune-ledger.sql keeps them for their dead letters
+    select coalesce(jsonb_object_agg(event_id, true), '{}') as ids
+    from processed_event
+    where state = 'SENT' and sent_at < (select begins_at from ledger)
 )
 select cause,
-       case when (cause = 'REJECTED' or is_reported_failure(cause)) and not exists (
+       -- A failure is reported after the send. If it precedes the ledger, its row was pruned, and the look-up is skipped.
+       case when is_reported_failure(cause) and last_failed_at < (select begins_at from ledger)
+                 and not jsonb_exists((select ids from older_copies), event_id::text)
+            then detail
+            when (cause = 'REJECTED' or is_reported_failure(cause)) and not exists (
                 select from processed_event p
                 where p.event_id = f.event_id and num_nonnulls(p.copy_of, p.unknown_since, p.overridden_unknown_since) > 0
                 offset 0)

@@ -1,4 +1,4 @@
 select count(*)
-from dead_letter_status(
+from open_dead_letter_actors(
     :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
-where state = 'OPEN' and next_actor = 'PERSON'
+where next_actor = 'PERSON'

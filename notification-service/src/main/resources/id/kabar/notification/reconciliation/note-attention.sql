@@ -4,7 +4,7 @@ with unsent as materialized (
     select event_id
     from dead_letter_status(
         :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json)) d
-    where state = 'OPEN' and next_actor = 'PERSON' and event_id is not null
+    where state = 'OPEN' and next_actor = 'PERSON' -- an unreadable record has no event id, and so no reason below
       and not is_reported_failure(cause) -- its outcome is "failed"
       and not exists (select from resend where event_id = d.event_id offset 0)
     union

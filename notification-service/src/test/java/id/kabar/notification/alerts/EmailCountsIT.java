@@ -130,6 +130,34 @@ class EmailCountsIT {
         .returns(lastHour, WrongAddresses::lastHour);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # change of its row in the ledger                                     | operator
+          delete from processed_event                                           | 0
+          update processed_event set attempts = 1                               | 0
+          update processed_event set copy_of = gen_random_uuid()                | 1
+          update processed_event set overridden_unknown_since = now()           | 1
+          """)
+  void aBounceOlderThanTheOtherEmailsKeepsItsMeaning(String change, long operator) {
+    store.markSent(store.claimOnly(email));
+    store.run("update processed_event set sent_at = now() - interval '1 year'");
+    store.texts(
+        "select open_dead_letter(event_id, order_id, 'BOUNCED', 'Permanent General', 1, sent_at, sent_at, false) from processed_event");
+    store.run(change);
+    NewEmail later = GivenStore.receipt();
+    store.enqueue(later);
+    store.markSent(store.claimOnly(later));
+
+    failures.sample();
+
+    assertThat(failures.latest().orElseThrow())
+        .returns(operator, FailureMetrics.Sample::needingOperator)
+        .returns(1 - operator, sample -> sample.wrongAddresses().open());
+  }
+
   @Test
   void aPostponedEmailIsLateOnlyWhileThePrimaryProviderIsSuspendedAndItIsNoCopy() {
     store.run("update inbox set since = since - interval '1 hour'");

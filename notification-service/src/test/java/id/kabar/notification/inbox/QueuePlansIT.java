@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.erasure.GivenErasures;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -45,6 +47,7 @@ class QueuePlansIT {
 
   private static final int BATCH = 20;
   private static final int REFUSED = 5;
+  private static final int BOUNCES = 3_000;
 
   /** A scan of the smaller inbox alone reads over 1,300 buffers. */
   private static final int MAX_BUFFERS_PER_EMAIL = 60;
@@ -117,6 +120,73 @@ class QueuePlansIT {
 
     assertReadsAtMost(
         20_000 * 10, () -> assertThat(queries.countNeedingPerson()).isEqualTo(20_000));
+  }
+
+  @Test
+  void periodicStatementsLookUpNothingForUnhandledBounces() {
+    DeadLetterQueries queries = store.create(DeadLetterQueries.class);
+    Map<String, Object> rules = store.component(DeadLetterRules.class).parameters();
+    Runnable counts =
+        () -> {
+          queries.countNeedingPerson();
+          store.statements.update(statement("alerts/failed-emails"), rules);
+          store.statements.update(statement("deadletter/resolve-sent"), rules);
+        };
+    Runnable searches =
+        () -> {
+          store.inbox.pending();
+          store.statements.update(statement("reconciliation/note-attention"), rules);
+        };
+    planOnEmptyTables(counts);
+    planOnEmptyTables(searches);
+    fillWithBounces();
+    measure("searches", searches);
+    assertThat(buffers.remove("searches")).isBetween(1L, 20L);
+
+    assertReadsAtMost(BOUNCES / 2, counts);
+    assertThat(queries.countNeedingPerson()).isEqualTo(BOUNCES);
+
+    Runnable redrives = // these may scan until the table is analyzed
+        () -> {
+          queries.dueForRedrive(1, false);
+          queries.awaitingTemplates(Set.of());
+        };
+    redrives.run();
+    String pages = store.texts("select pg_relation_size('dead_letter') / 8192").getFirst();
+    assertReadsAtMost(Long.parseLong(pages) - 1, redrives); // including their planning
+  }
+
+  @Test
+  void countOfWhatNeedsAttentionDoesNotReadABacklog() {
+    DeadLetterQueries queries = store.create(DeadLetterQueries.class);
+    planOnEmptyTables(queries::countNeedingPerson);
+    flood("{}");
+    store.run(
+        "do $$ begin perform open_dead_letter(gen_random_uuid(), null, 'BOUNCED', '', 1, now(), now(), false); end $$");
+
+    assertReadsAtMost(30, () -> assertThat(queries.countNeedingPerson()).isOne());
+  }
+
+  /** The ledger has pruned the emails that bounced, and holds later ones. */
+  private void fillWithBounces() {
+    store.run(
+        """
+        insert into dead_letter
+            (reference, event_id, order_id, cause, detail, state, attempts, first_failed_at, last_failed_at, headers)
+        select n, md5('event' || n)::uuid, md5('order' || n)::uuid, 'BOUNCED', 'Permanent General', 'OPEN', 1, at, at, '[]'
+        from generate_series(1, ?) n, lateral (select now() - interval '1 year' + n * interval '1 minute' as at) failed
+        """,
+        BOUNCES);
+    store.run(
+        """
+        insert into processed_event (event_id, order_id, state, attempts, type, provider_message_id, sent_at)
+        select gen_random_uuid(), gen_random_uuid(), 'SENT', 1, 'type', n, now() - random() * interval '45 days'
+        from generate_series(1, 2000) n
+        """);
+  }
+
+  private static String statement(String name) {
+    return SqlFile.read(Inbox.class, "/id/kabar/notification/" + name + ".sql");
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The SQL functions that define one rule each. */
 @Tag("slow")
@@ -44,6 +45,54 @@ class QueueRulesIT {
                 endsIn,
                 lifetime))
         .isEqualTo(live);
+  }
+
+  /** With a backlog, the function looks up every dead letter. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2_000})
+  void openDeadLettersHaveTheNextActorsOfTheirStatus(int backlog) {
+    store.empty();
+    store.run(
+        """
+        create temp table cases as
+        select gen_random_uuid() as event, gen_random_uuid() as its_order, *
+        from unnest('{BOUNCED, NOT_SENT_BY_PROVIDER, REJECTED, PROVIDER_UNAVAILABLE}'::text[]) cause,
+             unnest('{OPEN, REPLAYED, DISCARDED}'::text[]) state,
+             unnest('{pruned, SENT, UNSENT, ERASED}'::text[]) ledger,
+             unnest('{nothing, queued, resent, resent under another order, receipt resent}'::text[]) since;
+        insert into dead_letter (reference, event_id, order_id, cause, detail, state, attempts, first_failed_at, last_failed_at, headers)
+        select event::text, event, its_order, cause, '', state, 1, now(), now(), '[]'::json from cases
+        union all -- more than the exceptions
+        select n::text, gen_random_uuid(), null, 'BOUNCED', '', 'OPEN', 1, now(), now(), '[]' from generate_series(1, 1000) n;
+        insert into processed_event (event_id, order_id, state, attempts, provider_message_id, sent_at, closed_at)
+        select event, its_order, ledger, 1, '', case when ledger = 'SENT' then now() end, case when ledger = 'ERASED' then now() end
+        from cases where ledger <> 'pruned';
+        insert into resend (event_id, order_id, original_id, operator, reason, recipient)
+        select gen_random_uuid(), case when since like '%%another order' then gen_random_uuid() else its_order end,
+               case when since <> 'receipt resent' then event end, '', '', ''
+        from cases where since like '%%resent%%';
+        insert into inbox (event_id, order_id, since, due_at, payload, headers)
+        select event, event, now(), now(), '', '[]'
+        from (select event from cases where since = 'queued' union all select gen_random_uuid() from generate_series(1, %d)) queued;
+        drop table cases
+        """
+            .formatted(backlog));
+    String rules = "(3, 5, '1 min', '1 hour', '{}')";
+
+    List<String> actors =
+        store.texts(
+            "select (next_actor, resent, id)::text from open_dead_letter_actors%s order by id"
+                .formatted(rules));
+
+    assertThat(actors)
+        .hasSize(1_080)
+        .isEqualTo(
+            store.texts(
+                """
+                select (next_actor, (refusal = 'ALREADY_RESENT') is true, id)::text
+                from dead_letter_status%s where state = 'OPEN' order by id
+                """
+                    .formatted(rules)));
   }
 
   /** Keys last 24 hours, and a claim 15 seconds. */
