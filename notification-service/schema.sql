@@ -634,6 +634,10 @@ CREATE FUNCTION public.matching_dead_letters(with_cause text, in_state text, of_
         select from dead_letter d join processed_event p using (event_id) where d.id = m.id and p.copy_of is not null offset 0)
 $$;
 
+CREATE FUNCTION public.may_contain_address(reason text) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN (reason ~ '@|%40'::text);
+
 CREATE FUNCTION public.move_to_dead_letters(entry public.processed_event, cause text, reason text, detail text, reopen boolean) RETURNS boolean
     LANGUAGE plpgsql
     AS $$
@@ -1881,6 +1885,8 @@ CREATE INDEX dead_letter_audit_by_job ON public.dead_letter_audit USING btree (j
 
 CREATE INDEX dead_letter_audit_by_letter ON public.dead_letter_audit USING btree (letter_id) WHERE (letter_id IS NOT NULL);
 
+CREATE INDEX dead_letter_audit_with_address ON public.dead_letter_audit USING btree (id) WHERE public.may_contain_address(reason);
+
 CREATE INDEX dead_letter_by_email ON public.dead_letter USING btree (public.requested_email_id(payload)) WHERE (public.requested_email_id(payload) IS NOT NULL);
 
 CREATE INDEX dead_letter_by_email_time ON public.dead_letter USING btree (email_received_at);
@@ -1948,6 +1954,8 @@ CREATE INDEX processed_event_of_order ON public.processed_event USING btree (ord
 CREATE INDEX processed_event_sent_by_age ON public.processed_event USING btree (sent_at) WHERE (state = 'SENT'::text);
 
 CREATE INDEX processed_event_unsent_by_age ON public.processed_event USING btree (last_failed_at) WHERE (state = 'UNSENT'::text);
+
+CREATE INDEX provider_audit_with_address ON public.provider_audit USING btree (id) WHERE public.may_contain_address(reason);
 
 CREATE INDEX replay_item_by_letter ON public.replay_item USING btree (letter_id);
 

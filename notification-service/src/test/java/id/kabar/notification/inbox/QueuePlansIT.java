@@ -17,6 +17,7 @@ import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
+import id.kabar.operators.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
@@ -183,6 +184,35 @@ class QueuePlansIT {
         select gen_random_uuid(), gen_random_uuid(), 'SENT', 1, 'type', n, now() - random() * interval '45 days'
         from generate_series(1, 2000) n
         """);
+  }
+
+  @Test
+  void erasureReadsOnlyTheAuditedReasonsThatCanContainAnAddress() {
+    store.run(
+        """
+        create temp table reasons as
+        select 'handled' as reason from generate_series(1, 10000)
+        union all values ('for Ani@example.com'), ('/search?q=ani%40example.com'), ('for rani@example.com');
+        insert into dead_letter_audit (operator, action, count, reason) select 'support', 'DISCARD', 1, reason from reasons;
+        insert into provider_audit (operator, manual, reason) select 'operator', 'PAUSED', reason from reasons;
+        analyze dead_letter_audit, provider_audit
+        """);
+    String pattern = new StoredAddress(List.of("ani@example.com")).pattern();
+    Runnable erase =
+        () ->
+            store
+                .jdbc
+                .sql(statement("erasure/erase-from-reasons"))
+                .param("pattern", pattern)
+                .update();
+    erase.run();
+
+    assertReadsAtMost(40, erase);
+    for (String table : List.of("dead_letter_audit", "provider_audit")) {
+      assertThat(store.texts("select distinct reason from " + table))
+          .containsExactlyInAnyOrder(
+              "handled", "for erased", "/search?q=erased", "for rani@example.com");
+    }
   }
 
   private static String statement(String name) {
