@@ -51,7 +51,7 @@ class ReadmeIT {
   private static String receipt = "";
   private static String firstOutput = "";
 
-  /** Reads the receipt before the chaos scripts, because a killed stub loses the emails' text. */
+  /** Reads the receipt before the chaos script, because a killed stub loses the emails' text. */
   @BeforeAll
   static void runReadme(@TempDir Path first, @TempDir Path second) throws Exception {
     assertThat(List.of(8080, 8089)).as("the README's ports are free").allMatch(Ports::isFree);
