@@ -1,5 +1,6 @@
 package id.kabar.notification.alerts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.yaml.snakeyaml.Yaml;
 
-/** Keeps the thresholds equal to those of the Prometheus rules. */
+/** Keeps the thresholds equal to those of the Prometheus rules, and the titles to the manual's. */
 class AlertTest {
 
   @ParameterizedTest
@@ -43,6 +44,14 @@ class AlertTest {
   @EnumSource
   void adviceSuitsTheReaderOfDoctor(Alert alert) {
     assertThat(alert.advice()).doesNotContain("doctor");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void troubleshootingLinksItsTitleToARunbook(Alert alert) {
+    assertThat(Path.of("../docs/operations/troubleshooting.md"))
+        .content(UTF_8)
+        .contains("[" + alert.problem() + "](");
   }
 
   @Test

@@ -165,6 +165,7 @@ class BackupRunbookIT {
             "ORDERS_SERVER=" + server.formatted("order_service"),
             "NOTIFICATIONS_SERVER=" + server.formatted("notification_service"),
             "BACKUPS=" + backups,
+            "PATH=" + Script.CHECKOUT + ":" + System.getenv("PATH"), // the page writes `kabar`
             "sh",
             "-euc",
             block.group(1));

@@ -119,12 +119,12 @@ class RemoteOperationIT {
             .matcher(Files.readString(Script.CHECKOUT.resolve("docs/operations/" + page)))
             .results()
             .flatMap(block -> block.group(1).lines())
-            .filter(line -> line.startsWith("./kabar ") && !PLACEHOLDER.matcher(line).find())
+            .filter(line -> line.startsWith("kabar ") && !PLACEHOLDER.matcher(line).find())
             .toList();
 
     assertThat(commands).isNotEmpty();
     for (String command : commands) {
-      kabar(command.substring("./kabar ".length()));
+      kabar(command.substring("kabar ".length()));
     }
   }
 
