@@ -2,6 +2,18 @@
 -- Edit only the comment above each table. This command generates the rest, with pg_dump 18:
 -- ./mvnw verify -pl :service-support -am -Dit.test=SchemaFilesIT -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.regenerate=true
 
+CREATE FUNCTION public.address_beginnings(text[]) RETURNS text[]
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+    RETURN ARRAY(SELECT "left"(lower((address.address COLLATE "C")), n.n) AS "left" FROM unnest($1) address(address), LATERAL generate_series(1, length(address.address)) n(n) WHERE (address.address !~~ '%@kabar.invalid'::text));
+
+CREATE FUNCTION public.address_key(text) RETURNS text
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+    RETURN CASE WHEN (getdatabaseencoding() = 'UTF8'::name) THEN regexp_replace(lower((NORMALIZE(replace($1, '%40'::text, '@'::text), NFD) COLLATE "C")), '[^a-z0-9@]'::text, ''::text, 'g'::text) ELSE '@'::text END;
+
+CREATE FUNCTION public.address_keys(VARIADIC text[]) RETURNS text[]
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+    RETURN ARRAY(SELECT public.address_key(address.address) AS address_key FROM unnest($1) address(address) UNION SELECT 'erased'::text FROM unnest($1) address(address) WHERE (address.address ~~ '%@kabar.invalid'::text));
+
 CREATE FUNCTION public.is_later(id bigint, ms bigint, other_id bigint, other_ms bigint) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN (COALESCE((id > other_id), false) OR (ms > other_ms));
@@ -171,6 +183,10 @@ begin
     into namespace, taken
     from event_id_namespace;
 end $$;
+
+CREATE FUNCTION public.name_endings(text) RETURNS text[]
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+    RETURN ARRAY(SELECT DISTINCT "right"(name.name[1], n.n) AS "right" FROM regexp_matches(public.address_key($1), '([^@]{0,16})@'::text, 'g'::text) name(name), generate_series(0, 16) n(n));
 
 -- Requested emails. A row stays permanently, because its kind and key make the request idempotent.
 CREATE TABLE public.email_request (
@@ -798,8 +814,8 @@ ALTER TABLE public.outbox_replay ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTIT
 CREATE VIEW public.pending_index AS
  SELECT name,
     relation,
-    format('%I on %I (lower(%I collate "C"), created_at)'::text, name, relation, address) AS definition
-   FROM ( VALUES ('orders_by_address'::text,'orders'::text,'customer_email'::text), ('email_request_by_address'::text,'email_request'::text,'recipient'::text)) wanted(name, relation, address)
+    format('%I on %I %s'::text, name, relation, content) AS definition
+   FROM ( VALUES ('orders_by_address'::text,'orders'::text,'(lower(customer_email collate "C"), created_at)'::text), ('email_request_by_address'::text,'email_request'::text,'(lower(recipient collate "C"), created_at)'::text), ('orders_by_former_address'::text,'orders'::text,'using gin (address_keys(variadic former_emails), address_beginnings(former_emails)) with (fastupdate = off) where former_emails <> ''{}'''::text), ('email_redirect_by_address'::text,'email_redirect'::text,'using gin (address_keys(variadic former_emails || recipient), address_beginnings(former_emails || recipient)) with (fastupdate = off)'::text), ('orders_by_international_address'::text,'orders'::text,'(address_key(customer_email)) where customer_email || lower(customer_email) ~ ''[^ -~]'''::text), ('email_request_by_international_address'::text,'email_request'::text,'(address_key(recipient)) where recipient || lower(recipient) ~ ''[^ -~]'''::text), ('email_request_by_international_concerned'::text,'email_request'::text,'(address_key(concerns)) where concerns || lower(concerns) ~ ''[^ -~]'''::text), ('refund_by_mention'::text,'refund'::text,'using gin (name_endings(reason)) with (fastupdate = off) where reason like ''%@%'''::text), ('address_correction_by_mention'::text,'address_correction'::text,'using gin (name_endings(reason), name_endings(requested_by)) with (fastupdate = off)'::text), ('outbox_audit_by_mention'::text,'outbox_audit'::text,'using gin (name_endings(reason)) with (fastupdate = off)'::text), ('outbox_replay_by_mention'::text,'outbox_replay'::text,'using gin (name_endings(reason)) with (fastupdate = off)'::text)) wanted(name, relation, content)
   WHERE (NOT (EXISTS ( SELECT
            FROM pg_index
           WHERE ((pg_index.indexrelid = (to_regclass(wanted.name))::oid) AND pg_index.indisvalid))));
@@ -1032,6 +1048,8 @@ CREATE INDEX address_confirmation_recovered ON public.address_confirmation USING
 
 CREATE INDEX address_confirmation_time ON public.address_confirmation USING btree (confirmed_at);
 
+CREATE INDEX address_correction_by_mention ON public.address_correction USING gin (public.name_endings(reason), public.name_endings(requested_by)) WITH (fastupdate=off);
+
 CREATE INDEX address_correction_by_time ON public.address_correction USING btree (corrected_at);
 
 CREATE INDEX address_correction_of_order ON public.address_correction USING btree (order_id);
@@ -1042,7 +1060,13 @@ CREATE INDEX attachment_by_age ON public.attachment USING btree (created_at) WHE
 
 CREATE INDEX attachment_by_aggregate ON public.attachment USING btree (aggregate_id);
 
+CREATE INDEX email_redirect_by_address ON public.email_redirect USING gin (public.address_keys(VARIADIC (former_emails || recipient)), public.address_beginnings((former_emails || recipient))) WITH (fastupdate=off);
+
 CREATE INDEX email_request_by_address ON public.email_request USING btree (lower((recipient COLLATE "C")), created_at);
+
+CREATE INDEX email_request_by_international_address ON public.email_request USING btree (public.address_key(recipient)) WHERE ((recipient || lower(recipient)) ~ '[^ -~]'::text);
+
+CREATE INDEX email_request_by_international_concerned ON public.email_request USING btree (public.address_key(concerns)) WHERE ((concerns || lower(concerns)) ~ '[^ -~]'::text);
 
 CREATE INDEX email_request_by_reference ON public.email_request USING btree (reference) WHERE (reference IS NOT NULL);
 
@@ -1080,6 +1104,10 @@ CREATE INDEX latest_correction_of_row ON public.latest_correction USING btree (r
 
 CREATE INDEX orders_by_address ON public.orders USING btree (lower((customer_email COLLATE "C")), created_at);
 
+CREATE INDEX orders_by_former_address ON public.orders USING gin (public.address_keys(VARIADIC former_emails), public.address_beginnings(former_emails)) WITH (fastupdate=off) WHERE (former_emails <> '{}'::text[]);
+
+CREATE INDEX orders_by_international_address ON public.orders USING btree (public.address_key(customer_email)) WHERE ((customer_email || lower(customer_email)) ~ '[^ -~]'::text);
+
 CREATE UNIQUE INDEX orders_by_number ON public.orders USING btree (order_number) WHERE (order_number IS NOT NULL);
 
 CREATE INDEX orders_by_search_text ON public.orders USING btree (lower(ltrim(order_number, '# '::text)));
@@ -1092,9 +1120,15 @@ CREATE INDEX orders_with_former_emails ON public.orders USING btree (id) WHERE (
 
 CREATE INDEX orders_with_international_address ON public.orders USING btree (id) WHERE ((customer_email || lower(customer_email)) ~ '[^ -~]'::text);
 
+CREATE INDEX outbox_audit_by_mention ON public.outbox_audit USING gin (public.name_endings(reason)) WITH (fastupdate=off);
+
 CREATE INDEX outbox_event_refused ON public.outbox_event USING btree (bucket, aggregate_id, "position") WHERE (attempts > 0);
 
 CREATE INDEX outbox_event_retried ON public.outbox_event USING btree (((bucket + 0)), due_at) WHERE ((due_at IS NOT NULL) AND (parked_at IS NULL));
+
+CREATE INDEX outbox_replay_by_mention ON public.outbox_replay USING gin (public.name_endings(reason)) WITH (fastupdate=off);
+
+CREATE INDEX refund_by_mention ON public.refund USING gin (public.name_endings(reason)) WITH (fastupdate=off) WHERE (reason ~~ '%@%'::text);
 
 CREATE UNIQUE INDEX rejected_report_once ON public.rejected_report USING btree (COALESCE(order_number, (order_id)::text), kind, reference) NULLS NOT DISTINCT;
 

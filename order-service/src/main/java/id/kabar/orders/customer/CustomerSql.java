@@ -5,12 +5,20 @@ public final class CustomerSql {
 
   /**
    * Takes {@link EmailAddress#spellings()} and {@link EmailAddress#pattern()}. The pattern decides;
-   * the first line only narrows the rows through two indexes.
+   * the conditions before it only narrow the rows through two indexes.
    */
   public static final String HAS_ADDRESS =
       """
-      (lower(customer_email) in (:spellings) or customer_email || lower(customer_email) ~ '[^ -~]')
+      (lower(customer_email) in (:spellings)
+          or (customer_email || lower(customer_email) ~ '[^ -~]' and address_key(customer_email) = any(address_keys(:spellings))))
         and customer_email ~ :pattern
+      """;
+
+  /** The same for an order that had the address before a correction. */
+  public static final String HAD_ADDRESS =
+      """
+      former_emails <> '{}' and address_keys(variadic former_emails) && address_keys(:spellings)
+        and exists (select from unnest(former_emails) former where former ~ :pattern)
       """;
 
   /**
@@ -21,7 +29,8 @@ public final class CustomerSql {
       """
       select email_id
       from email_redirect
-      where exists (select from unnest(former_emails || recipient) address where address ~ :pattern)
+      where address_keys(variadic former_emails || recipient) && address_keys(:spellings)
+        and exists (select from unnest(former_emails || recipient) address where address ~ :pattern)
       union
       select id
       from (select id, concerns as customer_email from email_request where concerns is not null) concerned

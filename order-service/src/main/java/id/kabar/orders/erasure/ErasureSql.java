@@ -6,14 +6,11 @@ import id.kabar.orders.customer.CustomerSql;
 /** The statements of {@link Erasures}. */
 final class ErasureSql {
 
-  /** Also the orders that had the address before a correction; a partial index finds those. */
+  /** Also the orders that had the address before a correction. */
   static final String ORDERS_OF =
-      """
-      select id::text, created_at, version, customer_email
-      from orders
-      where (former_emails is not null and exists (select from unnest(former_emails) former where former ~ :pattern))
-         or
-      """
+      "select id::text, created_at, version, customer_email from orders where "
+          + CustomerSql.HAD_ADDRESS
+          + "or "
           + CustomerSql.HAS_ADDRESS;
 
   /** Standalone emails, and those about other customers' orders. */
@@ -164,18 +161,22 @@ final class ErasureSql {
         and substring(encode(substring(body for 64), 'escape') from '[0-9a-f-]{36}') = any(:orders)
       """;
 
-  /** Free text of operators and of the shop, also about other customers' orders. */
+  /**
+   * Free text of operators and of the shop, also about other customers' orders. The pattern
+   * decides; the endings only narrow the rows through an index.
+   */
   static final String REASONS =
       """
       with reasons as (
         update outbox_replay
         set reason = regexp_replace(reason, :pattern, 'erased', 'g')
-        where reason ~ :pattern
+        where name_endings(reason) @> name_endings(:address) and reason ~ :pattern
       ), corrections as (
         update address_correction
         set reason = regexp_replace(reason, :pattern, 'erased', 'g'),
             requested_by = regexp_replace(requested_by, :pattern, 'erased', 'g')
-        where reason ~ :pattern or requested_by ~ :pattern
+        where (name_endings(reason) @> name_endings(:address) and reason ~ :pattern)
+           or (name_endings(requested_by) @> name_endings(:address) and requested_by ~ :pattern)
       ), early_corrections as (
         update latest_correction
         set reason = regexp_replace(reason, :pattern, 'erased', 'g'),
@@ -187,11 +188,11 @@ final class ErasureSql {
       ), refunds as (
         update refund
         set reason = regexp_replace(reason, :pattern, 'erased', 'g')
-        where reason like '%@%' and reason ~ :pattern
+        where reason like '%@%' and name_endings(reason) @> name_endings(:address) and reason ~ :pattern
       )
       update outbox_audit
       set reason = regexp_replace(reason, :pattern, 'erased', 'g')
-      where reason ~ :pattern
+      where name_endings(reason) @> name_endings(:address) and reason ~ :pattern
       """;
 
   /**

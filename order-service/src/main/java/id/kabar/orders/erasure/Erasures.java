@@ -163,6 +163,7 @@ class Erasures implements ChangeType {
     int events =
         eraseWaitingEvents(found) + erasePublishedEvents(found, found.oldest().orElse(begun));
     jdbc.sql(ErasureSql.REASONS)
+        .param("address", customer.value())
         .param("pattern", new StoredAddress(customer.spellings()).pattern())
         .update();
     rejected.eraseFromSearch(customer);

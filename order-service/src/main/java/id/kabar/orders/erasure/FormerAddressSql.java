@@ -14,10 +14,12 @@ final class FormerAddressSql {
       from (select id, order_number, null as kind, null as key, null as event_id, total_amount, currency,
                    created_at, customer_email, former_emails
             from orders
-            where former_emails is not null
+            where former_emails <> '{}'
+              and address_keys(variadic former_emails) && (address_keys(:spellings) || text 'erased')
             union all
             select id, null, kind, key, event_id, null, null, created_at, r.recipient, former_emails
-            from email_redirect r join email_request on id = email_id) corrected
+            from email_redirect r join email_request on id = email_id
+            where address_keys(variadic former_emails || r.recipient) && (address_keys(:spellings) || text 'erased')) corrected
       where customer_email !~ :pattern
         and exists (select from unnest(former_emails) former where former ~ :pattern or former like '%@kabar.invalid')
       order by created_at

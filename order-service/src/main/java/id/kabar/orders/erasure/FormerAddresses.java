@@ -107,6 +107,7 @@ record FormerAddresses(JdbcClient jdbc) {
   private List<Found> find(EmailAddress address) {
     List<Found> all = new ArrayList<>();
     jdbc.sql(FormerAddressSql.CANDIDATES)
+        .param("spellings", address.spellings())
         .param("pattern", address.pattern())
         .query(
             row -> {

@@ -35,15 +35,11 @@ class PendingIndexes {
     this.owner = flyway.isEmpty() ? new LongRunningDataSource(pool) : flyway.get().getDataSource();
   }
 
-  boolean isEmpty() {
-    return list().isEmpty();
-  }
-
   /** At a fixed rate, because all tasks with a fixed delay share one thread. */
   @Scheduled(fixedRate = 1, timeUnit = TimeUnit.MINUTES)
   void buildAll() {
     try {
-      if (!isEmpty()) {
+      if (!list().isEmpty()) {
         buildUnderLock();
       }
     } catch (SQLException | DataAccessException e) {
@@ -67,8 +63,7 @@ class PendingIndexes {
       building.execute("set statement_timeout = 0");
       try {
         for (Index index : list()) {
-          log.info(
-              "Building the index {}; search finds only whole addresses meanwhile", index.name);
+          log.info("Building the index {}", index.name);
           building.execute("drop index concurrently if exists " + index.name); // an interrupted one
           building.execute("create index concurrently " + index.definition);
         }

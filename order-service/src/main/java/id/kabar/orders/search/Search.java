@@ -35,18 +35,16 @@ class Search {
 
   private final JdbcClient jdbc;
   private final RejectedReports rejected;
-  private final PendingIndexes pending;
 
-  Search(JdbcClient jdbc, RejectedReports rejected, PendingIndexes pending) {
+  Search(JdbcClient jdbc, RejectedReports rejected) {
     this.jdbc = jdbc;
     this.rejected = rejected;
-    this.pending = pending;
   }
 
   @Transactional(readOnly = true)
   Result find(SearchText text, boolean partialAddresses) {
     jdbc.sql(SearchSql.USE_INDEXES).query().singleRow();
-    boolean indexed = pending.isEmpty();
+    boolean indexed = jdbc.sql(SearchSql.ADDRESSES_ARE_INDEXED).query(Boolean.class).single();
     List<EmailAddress> addresses = text.addresses();
     List<Match> found = new ArrayList<>();
     text.id().ifPresent(id -> found.addAll(byId(id)));

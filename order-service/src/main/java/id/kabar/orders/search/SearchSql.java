@@ -65,7 +65,10 @@ final class SearchSql {
         )) union
         select id, created_at
         from orders
-        where former_emails is not null and exists (select from unnest(former_emails) former where former ~ :pattern)
+        where
+      """
+          + CustomerSql.HAD_ADDRESS
+          + """
       ), found (id, matched_by, exact) as (
         select id, 'ADDRESS', true from addressed order by created_at desc limit :limit
       )
@@ -92,9 +95,13 @@ final class SearchSql {
                       limit case when many then 1 else :limit end) newest
         union
         select address, coalesce(created_at, (select created_at from email_request where id = corrected.id)), id
-        from (select id, created_at, unnest(former_emails) as other from orders where former_emails is not null
+        from (select id, created_at, unnest(former_emails) as other
+              from orders
+              where former_emails <> '{}' and address_beginnings(former_emails) @> array[cast(:text as text)]
               union all
-              select email_id, null, unnest(former_emails || recipient) from email_redirect) corrected,
+              select email_id, null, unnest(former_emails || recipient)
+              from email_redirect
+              where address_beginnings(former_emails || recipient) @> array[cast(:text as text)]) corrected,
              lateral (select lower(other collate "C")) folded (address)
         where starts_with(address, :text)
       ), found (id, matched_by, exact, turn) as (
@@ -109,6 +116,10 @@ final class SearchSql {
           + "order by turn, created_at desc";
 
   static final String PENDING_INDEXES = "select name, definition from pending_index";
+
+  /** Those of {@link #WITH_INDEXED}. Without the other pending indexes, a search is only slower. */
+  static final String ADDRESSES_ARE_INDEXED =
+      "select not exists (select from pending_index where name in ('orders_by_address', 'email_request_by_address'))";
 
   static final String LOCK_INDEXES =
       "select where pg_try_advisory_xact_lock(hashtext('pending_index'))";

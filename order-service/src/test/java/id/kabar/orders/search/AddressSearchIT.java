@@ -155,6 +155,23 @@ class AddressSearchIT {
             });
   }
 
+  @Test
+  void findsAFormerAddressWhileItsIndexIsMissing() {
+    String order = pay(name + "@gmial.com");
+    shop.report("/orders/" + order + "/corrections", "{'customerEmail': 'new%s@gmail.com'}", name);
+
+    shop.sql().execute("drop index orders_by_former_address");
+
+    assertThat(ids(name, "matches")).containsExactly(order);
+    assertThat(ids(name + "@gmial.com", "matches")).containsExactly(order);
+    await()
+        .untilAsserted(
+            () -> {
+              indexes.buildAll();
+              assertThat(shop.sql().queryForList("table pending_index")).isEmpty();
+            });
+  }
+
   private void assertFindsNothing(String... texts) {
     assertThat(texts)
         .allSatisfy(text -> assertThat(search(text).findValues("matchedBy")).as(text).isEmpty());

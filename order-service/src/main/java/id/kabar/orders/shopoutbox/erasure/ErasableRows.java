@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -76,38 +77,38 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
     }
   }
 
-  /** Visits the rows that have a payload, by id. */
-  void forEach(BiConsumer<Stored, Payload> visitor) {
+  /** Visits the rows that have a payload, by id. {@code prepare} sees each page of them first. */
+  void forEach(Consumer<Set<Stored>> prepare, BiConsumer<Stored, Payload> visitor) {
     for (var ids = idsAfter(Long.MIN_VALUE); !ids.isEmpty(); ids = idsAfter(ids.getLast())) {
-      forEach(ids, visitor);
+      forEach(ids, prepare, _ -> true, visitor);
     }
   }
 
-  /** The same for some rows, whose ids are sorted. */
-  void forEach(List<Long> ids, BiConsumer<Stored, Payload> visitor) {
-    forEach(ids, _ -> true, visitor);
-  }
-
-  /** Loads no large payload of a row that is not wanted. */
-  void forEach(List<Long> ids, Predicate<Stored> wanted, BiConsumer<Stored, Payload> visitor) {
+  /** The same for some rows, whose ids are sorted. Loads no large payload of an unwanted row. */
+  void forEach(
+      List<Long> ids,
+      Consumer<Set<Stored>> prepare,
+      Predicate<Stored> wanted,
+      BiConsumer<Stored, Payload> visitor) {
     for (List<Long> page : ids.stream().gather(Gatherers.windowFixed(PAGE_SIZE)).toList()) {
-      read(page, SMALL_PAYLOAD)
-          .forEach(
-              (row, payload) -> {
-                if (!wanted.test(row)) {
-                  return;
-                }
-                if (payload.isInMemory()) {
-                  visitor.accept(row, payload);
-                } else {
-                  withPayload(
-                      row.id(),
-                      (large, whole) -> {
-                        visitor.accept(large, whole);
-                        return true;
-                      });
-                }
-              });
+      Map<Stored, Payload> rows = read(page, SMALL_PAYLOAD);
+      prepare.accept(rows.keySet());
+      rows.forEach(
+          (row, payload) -> {
+            if (!wanted.test(row)) {
+              return;
+            }
+            if (payload.isInMemory()) {
+              visitor.accept(row, payload);
+            } else {
+              withPayload(
+                  row.id(),
+                  (large, whole) -> {
+                    visitor.accept(large, whole);
+                    return true;
+                  });
+            }
+          });
     }
   }
 

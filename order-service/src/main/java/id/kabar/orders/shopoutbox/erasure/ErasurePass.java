@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Reads rows of the shop's outbox once for any number of erasures, and then changes them. */
@@ -26,10 +25,8 @@ final class ErasurePass {
   private final ExpiredAddresses expired;
   private final List<Request> requests;
   private final long now;
-  private final Set<String> erasedOrders;
-  private final Set<String> erasedEmails;
+  private final ErasedSubjects erased;
   private final Set<String> addressIds;
-  private final Map<String, String> emailIds = new HashMap<>();
   private final Map<Stored, String> missingIds = new HashMap<>();
   private final List<Stored> ofErased = new ArrayList<>();
   private final Map<Object, Stored> firstRows = new HashMap<>();
@@ -50,17 +47,14 @@ final class ErasurePass {
     this.kabar = kabar;
     this.expired = expired;
     now = rows.shop().inTransaction(time -> time);
-    erasedOrders = kabar.sql(RowErasureSql.ERASED_ORDERS).query((row, _) -> row.getString(1)).set();
-    erasedEmails = kabar.sql(RowErasureSql.ERASED_EMAILS).query((row, _) -> row.getString(1)).set();
+    erased = new ErasedSubjects(kabar);
     addressIds = kabar.sql(RowErasureSql.ADDRESS_IDS).query((row, _) -> row.getString(1)).set();
-    RowCallbackHandler addIds = row -> emailIds.put(row.getString(1), row.getString(2));
-    kabar.sql(RowErasureSql.EMAIL_IDS).query(addIds);
   }
 
   /** Returns the completed requests. The others need another pass, because a row has changed. */
   List<Request> overAllRows() {
     begin();
-    rows.forEach(this::inspect);
+    rows.forEach(erased::lookUp, this::inspect);
     return erase();
   }
 
@@ -68,14 +62,12 @@ final class ErasurePass {
   List<Request> overUnfinishedRows() {
     List<Long> unfinished = rows.unfinishedIds();
     begin();
-    rows.forEach(unfinished, this::inspect);
+    inspect(unfinished);
     // A done row of the same order, such as a correction, can decide what becomes of them.
     List<Long> done = rows.doneIdsOf(mentionedOrders);
     if (!done.isEmpty()) {
       begin();
-      rows.forEach(
-          Stream.concat(unfinished.stream(), done.stream()).sorted().distinct().toList(),
-          this::inspect);
+      inspect(Stream.concat(unfinished.stream(), done.stream()).sorted().distinct().toList());
     }
     return erase();
   }
@@ -88,13 +80,17 @@ final class ErasurePass {
     erasures = requests.stream().map(it -> new AddressErasure(it, changes, kabar)).toList();
   }
 
+  private void inspect(List<Long> ids) {
+    rows.forEach(ids, erased::lookUp, _ -> true, this::inspect);
+  }
+
   private void inspect(Stored row, Payload payload) {
     String number = row.report().orderNumber();
-    if (erasedOrders.contains(number) || erasedEmails.contains(row.email())) {
+    if (erased.includes(row)) {
       inspectErased(row, payload);
       return;
     }
-    String ids = emailIds.get(row.email());
+    String ids = erased.idsFromErasedAddress(row);
     if (ids != null && row.isDone() && new PayloadAddresses(payload).lacksEmailIds()) {
       missingIds.put(row, ids);
     }

@@ -47,7 +47,8 @@ public record ExpiredAddresses(JdbcClient kabar, Reports reports) {
 
   /** Takes the ids of the failed rows whose payloads are about to be erased. */
   public void keep(ShopConnection shop, List<Long> ids) {
-    new ErasableRows(shop, reports.maxPayloadBytes()).forEach(ids, Stored::setsAddress, this::keep);
+    new ErasableRows(shop, reports.maxPayloadBytes())
+        .forEach(ids, _ -> {}, Stored::setsAddress, this::keep);
   }
 
   private void keep(Stored row, Payload payload) {

@@ -28,19 +28,33 @@ final class RowErasureSql {
 
   static final String FINISH = "delete from shop_erasure where id = ?";
 
+  /** A row names an order without a number by its id. */
   static final String ERASED_ORDERS =
-      "select coalesce(order_number, id::text) from erased_order join orders on id = order_id";
-
-  static final String ERASED_EMAILS =
-      "select kind || '/' || key from erased_order x join email_request e on e.id = x.order_id";
-
-  /** The emails whose ids may be derived from an erased former address, with those ids as JSON. */
-  static final String EMAIL_IDS =
       """
-      select kind || '/' || key, json_build_array(id, event_id)
-      from email_request
-      where id = any(array(select email_id from email_redirect where former_emails::text like '%@kabar.invalid%'))
-         or order_id = any(array(select id from orders where former_emails is not null and former_emails::text like '%@kabar.invalid%'))
+      select number
+      from unnest(cast(:names as text[])) number,
+           lateral (select id from orders where order_number = number
+                    union all
+                    select id from orders
+                    where order_number is null
+                      and id = case when number ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' then number::uuid end
+                    offset 0) o
+      where exists (select from erased_order where order_id = o.id offset 0)
+      """;
+
+  /**
+   * Takes each email as KIND/KEY. Has its ids as JSON if they may be derived from an erased former
+   * address.
+   */
+  static final String EMAILS =
+      """
+      select email, exists (select from erased_order where order_id = e.id offset 0) as erased,
+             case when concat((select former_emails from email_redirect where email_id = e.id),
+                              (select former_emails from orders where id = e.order_id)) like '%@kabar.invalid%'
+                  then json_build_array(id, event_id) end as ids
+      from unnest(cast(:names as text[])) email,
+           lateral (select * from email_request
+                    where kind = split_part(email, '/', 1) and key = substring(email from '/(.*)') offset 0) e
       """;
 
   /** A redirected email comes before its order. */
@@ -48,7 +62,7 @@ final class RowErasureSql {
       """
       select 1 as rank, id::text as salt, e.recipient as address, former_emails
       from email_redirect join email_request e on id = email_id
-      where kind || '/' || key = cast(:email as text)
+      where kind = split_part(cast(:email as text), '/', 1) and key = substring(cast(:email as text) from '/(.*)')
       union all
       select 2, order_number, customer_email, coalesce(former_emails, '{}')
       from orders
