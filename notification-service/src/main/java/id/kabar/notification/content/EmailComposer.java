@@ -128,7 +128,8 @@ public class EmailComposer {
     var data = new EventData(json);
     EmailKind kind = kinds.of(envelope.type(), data);
     boolean requested = EventTypes.isRequested(envelope.type());
-    if (isErased(data) || listing.isErased(requested ? data.id("emailId") : null, event.original())) {
+    if (isErased(data)
+        || listing.isErased(requested ? data.id("emailId") : null, event.original())) {
       return Optional.empty();
     }
     rejectDisclosure(event);

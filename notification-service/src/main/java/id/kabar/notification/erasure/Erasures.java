@@ -93,8 +93,8 @@ class Erasures {
   }
 
   /**
-   * Applies the erasures that are new in the list, or have a new dead letter.
-   * Also keeps the stored list recent while no email is sent, in case an outage begins.
+   * Applies the erasures that are new in the list, or have a new dead letter. Also keeps the stored
+   * list recent while no email is sent, in case an outage begins.
    */
   @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
   void reapply() {

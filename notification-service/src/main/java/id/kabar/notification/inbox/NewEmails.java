@@ -33,7 +33,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class NewEmails {
 
-  private record Arrival(Envelope event, StoredEvent fields, ConsumerRecord<byte[], byte @Nullable []> record) {}
+  private record Arrival(
+      Envelope event, StoredEvent fields, ConsumerRecord<byte[], byte @Nullable []> record) {}
 
   private final KnownKinds kinds;
   private final CorrectedOrders orders;
@@ -145,13 +146,7 @@ public class NewEmails {
     }
     var position = new OrderPosition(fields.sequence(), predecessor(event, fields), null);
     return new NewEmail(
-        event,
-        key,
-        headers,
-        origin,
-        occurredAt,
-        fields.reportedAt(event.type()),
-        position);
+        event, key, headers, origin, occurredAt, fields.reportedAt(event.type()), position);
   }
 
   /**

@@ -1,15 +1,11 @@
 package id.kabar.notification.kafka;
 
 import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.restore.PublishedEmails;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Derives emails from the records of the event topics in the same way as the listener. */

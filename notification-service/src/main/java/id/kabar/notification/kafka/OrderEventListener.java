@@ -2,7 +2,6 @@ package id.kabar.notification.kafka;
 
 import id.kabar.notification.deadletter.DeadLetters;
 import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.sending.SendLoop;
@@ -11,7 +10,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -28,11 +28,11 @@ import tools.jackson.databind.node.ObjectNode;
  * does not affect its order.
  *
  * <p>The list is requested from order-service and does not travel through Kafka, where it would
- * queue behind the very events that it corrects. The stored copy only grows, so it survives a restore
- * of order-service's database. Its cursor is stored with it, so whatever a restore removes here is
- * requested again, and the {@link RecentEntries} are written back in case both have lost them.
- * Sending depends on the request only if the stored list may lack entries, or while order-service
- * recovers its own from the shop's outbox.
+ * queue behind the very events that it corrects. The stored copy only grows, so it survives a
+ * restore of order-service's database. Its cursor is stored with it, so whatever a restore removes
+ * here is requested again, and the {@link RecentEntries} are written back in case both have lost
+ * them. Sending depends on the request only if the stored list may lack entries, or while
+ * order-service recovers its own from the shop's outbox.
  */
 @Component
 public class CorrectedOrders {
@@ -58,7 +58,9 @@ public class CorrectedOrders {
     NOTHING,
     PART,
     ALL,
-    /** A restore has replaced order-service's list, which may have new entries before the cursor. */
+    /**
+     * A restore has replaced order-service's list, which may have new entries before the cursor.
+     */
     OTHER_LIST
   }
 
