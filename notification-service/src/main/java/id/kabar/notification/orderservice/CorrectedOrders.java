@@ -271,7 +271,9 @@ public class CorrectedOrders {
         || Duration.between(since, page.next()).abs().compareTo(CURSOR_STEP) > 0) {
       boolean addressChanged = added.stream().anyMatch(it -> it.digest() != null);
       table.addPage(state, page, addressChanged ? page.orderIds() : List.of());
-      recent.addAll(added);
+      if (!more) { // old pages would displace entries that order-service has lost
+        recent.addAll(added);
+      }
     }
     recovering = Boolean.TRUE.equals(page.recovering());
     return more ? Received.PART : Received.ALL;

@@ -9,6 +9,7 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 import static java.time.temporal.ChronoUnit.MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
@@ -229,6 +230,24 @@ class CorrectedOrdersIT {
   }
 
   @Test
+  void readingTheWholeListAgainKeepsTheLatestEntriesInMemory() {
+    CorrectedOrders running = startInstance();
+    List<UUID> old = Stream.generate(UUID::randomUUID).limit(RecentEntries.LIMIT).toList();
+    store.run(
+        "insert into corrected_order select unnest(?), true", (Object) old.toArray(UUID[]::new));
+    String ids = JsonMapper.shared().writeValueAsString(old);
+    respond(list(""));
+    respondToPage(EARLIER, "{'erasedOrderIds':%s,'more':true,'next':'%s'}".formatted(ids, LATER));
+    setCursor(EARLIER);
+    await().until(() -> isPast(running, LATER)); // a large page can exceed the timeout
+
+    restoreNotifications();
+    running.refresh();
+
+    assertKnowsBoth(running);
+  }
+
+  @Test
   void erasureAppliesBetweenAFailoverAndTheNextRefresh() {
     CorrectedOrders running = startInstance();
 
@@ -353,6 +372,11 @@ class CorrectedOrdersIT {
   private static String address(String digest, Instant confirmedAt) {
     return "'addresses':[{'order':'INV/1','digest':'%s','confirmedAt':'%s','correctionFailed':false}],"
         .formatted(digest, confirmedAt);
+  }
+
+  private static boolean isPast(CorrectedOrders instance, Instant cursor) {
+    instance.refresh();
+    return new CorrectedOrderTable(jdbc).state().nextSince().isAfter(cursor);
   }
 
   private static void setCursor(Instant since) {
