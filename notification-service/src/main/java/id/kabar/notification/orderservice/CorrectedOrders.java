@@ -258,6 +258,7 @@ public class CorrectedOrders {
       return Received.NOTHING;
     }
     if (state.nextSince() != null
+        && state.ordersRestoredAt() != null // order-service 0.9.0 does not report it
         && page.restoredAt() != null
         && !page.restoredAt().equals(state.ordersRestoredAt())) {
       return Received.OTHER_LIST;

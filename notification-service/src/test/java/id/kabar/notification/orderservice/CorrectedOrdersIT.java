@@ -315,7 +315,21 @@ class CorrectedOrdersIT {
   }
 
   @Test
+  void upgradeOfOrderServiceIsNoRestore() {
+    run("update corrected_order_state set orders_restored_at = null");
+    respond(list("'restoredAt':'%s',".formatted(EARLIER)));
+    ORDER_SERVICE.resetRequests();
+
+    assertThat(startInstance().refreshIfStale()).isTrue();
+
+    assertThat(ORDER_SERVICE.getAllServeEvents())
+        .isNotEmpty()
+        .noneMatch(it -> it.getRequest().getUrl().contains("since=1970"));
+  }
+
+  @Test
   void emailsWaitForTheWholeListAfterARestoreOfOrders() {
+    run("update corrected_order_state set orders_restored_at = 'epoch'");
     String restored = "'restoredAt':'%s',".formatted(Instant.now().truncatedTo(MICROS));
     respond(list(restored));
     respondToPage(Instant.EPOCH, "{%s'more':true,'next':'%s'}".formatted(restored, EARLIER));

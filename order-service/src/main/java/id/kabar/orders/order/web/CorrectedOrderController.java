@@ -54,8 +54,8 @@ class CorrectedOrderController {
           boolean recovering,
       @Schema(
               description =
-                  "The latest restore of the database. If it changes, read the list again without `since`")
-          @Nullable Instant restoredAt) {}
+                  "The latest restore of the database, or 1970. If it changes, read the list again without `since`")
+          Instant restoredAt) {}
 
   private final AddressChanges changes;
   private final RecoveryState recovery;
@@ -94,6 +94,6 @@ class CorrectedOrderController {
         page.failedCorrections(),
         recovery.erasedFormerAddresses(page.erasedOrderIds()),
         recovering,
-        recovery.restoredAt().orElse(null));
+        recovery.restoredAt().orElse(Instant.EPOCH));
   }
 }
