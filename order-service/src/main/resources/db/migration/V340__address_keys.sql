@@ -3,10 +3,13 @@
 
 -- What all spellings of a text share, whatever their case, Unicode composition and quotes: its ASCII letters, digits and @.
 create function address_key(text) returns text
-language sql immutable strict parallel safe
-return case when getdatabaseencoding() = 'UTF8' -- others cannot normalize
-	then regexp_replace(lower(normalize(replace($1, '%40', '@'), NFD) collate "C"), '[^a-z0-9@]', '', 'g')
-	else '@' end;
+language plpgsql immutable strict parallel safe as $$
+begin
+	if getdatabaseencoding() <> 'UTF8' then -- others cannot normalize; the planner would evaluate both branches of a case
+		return '@';
+	end if;
+	return regexp_replace(lower(normalize(replace($1, '%40', '@'), NFD) collate "C"), '[^a-z0-9@]', '', 'g');
+end $$;
 
 -- An erased address is a salted digest, which no key can find, so all of them share the key 'erased'.
 create function address_keys(variadic text[]) returns text[]
