@@ -45,6 +45,7 @@ final class Guarantees {
   }
 
   void checkAfterStep() {
+    world.finalStates.check();
     List<Message> accepted = world.provider.accepted();
     for (Message message : accepted.subList(checked, accepted.size())) {
       Report report = shop.reportOf(message.email());

@@ -1,6 +1,7 @@
 package id.kabar.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.model.Guarantee.Violation;
 import java.io.IOException;
@@ -19,7 +20,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * Drives both services through sequences of reports, faults and people's actions. {@code
@@ -94,6 +97,29 @@ class ModelIT {
             .toList();
 
     assertThat(Sequences.shorten(failing, steps -> steps.containsAll(needed))).isEqualTo(needed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SENT, UNSENT", "SENT, ERASED", "ERASED, UNSENT"})
+  void reportsAForbiddenTransitionWhoseErrorWasCaught(String from, String to) {
+    world.reset(world.variant());
+    JdbcClient ledger = world.notifications.jdbc();
+    ledger
+        .sql(
+            """
+            insert into processed_event (event_id, order_id, state, attempts, sent_at, provider_message_id)
+            values (gen_random_uuid(), gen_random_uuid(), :state, 1, case :state when 'SENT' then now() end, 'id')
+            """)
+        .param("state", from)
+        .update();
+
+    assertThatThrownBy(() -> ledger.sql("update processed_event set state = ?").param(to).update())
+        .hasMessageContaining("from %s to %s", from, to);
+
+    assertThatThrownBy(new Guarantees(world, new Shop(world.time))::checkAfterStep)
+        .isInstanceOfSatisfying(
+            Violation.class,
+            violation -> assertThat(violation.guarantee).isEqualTo(Guarantee.FINAL_STATE_STAYS));
   }
 
   private static void check(Variant variant, List<Step> steps) {

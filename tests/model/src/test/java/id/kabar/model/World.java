@@ -55,6 +55,7 @@ final class World implements AutoCloseable {
           "notification_service",
           time,
           pool -> migrate("notification-service", pool));
+  final FinalStates finalStates = new FinalStates(notifications);
   final SimulatedRelay relay = new SimulatedRelay(orders.jdbc(), kafka, time);
   final SteppedService orderService;
   final SteppedService notificationService;
@@ -141,6 +142,7 @@ final class World implements AutoCloseable {
     relay.reset();
     provider.reset(variant.idempotencyKeys());
     List.of(shopDatabase, orders, notifications).forEach(RestorableDatabase::reset);
+    finalStates.reset();
     ids.next = new TimeOrderedIds(time, new SplittableRandom(0));
     link.up = true;
     orderService.crash();
