@@ -69,6 +69,7 @@ final class Entrances {
   private void insert(Report report, Map<String, Object> payload) {
     report.state = State.WAITING_ROW;
     report.row = insert(report.type, payload);
+    report.readdressedTo = null;
     if (report.firstRow == 0) {
       report.firstRow = report.row;
       report.insertedAt = world.time.instant();

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -19,12 +18,14 @@ final class Erasures {
   private final World world;
   private final Shop shop;
   private final Entrances entrances;
+  private final Operator operator;
   private final Guarantees guarantees;
 
-  Erasures(World world, Shop shop, Entrances entrances, Guarantees guarantees) {
+  Erasures(World world, Shop shop, Entrances entrances, Operator operator, Guarantees guarantees) {
     this.world = world;
     this.shop = shop;
     this.entrances = entrances;
+    this.operator = operator;
     this.guarantees = guarantees;
   }
 
@@ -128,9 +129,41 @@ final class Erasures {
     }
     covered.forEach(each -> each.markRecorded(world.time.instant()));
     covered.forEach(each -> entrances.readErasedRows(each.customer));
+    for (Report each : covered) {
+      if (each.is(ERASURE)) {
+        dismissUnconnectedRows(each.customer, address);
+      } else {
+        noteReaddressedRows(each);
+      }
+    }
     unknown.forEach(Customer::close);
-    covered.forEach(each -> guarantees.privacy.checkErasure(each, Set.of()));
+    covered.forEach(guarantees.privacy::checkErasure);
     covered.stream().filter(each -> each.is(ERASURE)).forEach(this::checkNotRetried);
+  }
+
+  /**
+   * Limit: a failed row stays if it names an address that its order never had, unless it is the
+   * order's first row. The manual has an operator dismiss it.
+   */
+  private void dismissUnconnectedRows(Customer customer, String erased) {
+    customer.reports.stream()
+        .filter(each -> each.state == State.FAILED_ROW && each.carriesOrder())
+        .filter(each -> customer.hasOrderInKabar() && !erased.equals(each.addressAsRead()))
+        .filter(each -> !customer.addressesInKabar().contains(each.addressAsRead()))
+        .filter(each -> customer.reports.stream().anyMatch(it -> it.row > 0 && it.row < each.row))
+        .forEach(operator::dismiss);
+  }
+
+  /**
+   * Limit: such a row has the order's current address. If a restore returns the order to the erased
+   * one, Kabar rejects the row as it does any with an unknown address, and mails no stranger.
+   */
+  private void noteReaddressedRows(Report erasure) {
+    String current = addressOf(erasure.customer);
+    erasure.customer.reports.stream()
+        .filter(each -> each.row > 0 && each.carriesOrder())
+        .filter(each -> each.addressAsRead().equals(erasure.text("address")))
+        .forEach(each -> each.readdressedTo = current);
   }
 
   /** Limit: a claimed email counts as refused until its attempt ends. */

@@ -85,9 +85,21 @@ final class MimeMessages {
                 Expiries.tokenOf(report),
                 customer.marker());
     report.body.remove("attachments");
+    put(report, email);
+    return report;
+  }
+
+  /** Puts the customer's current address into To; leaves another report as it is. */
+  static void readdress(Report report) {
+    base64Of(report)
+        .map(each -> new String(Base64.getDecoder().decode(each), UTF_8))
+        .map(each -> each.replaceFirst("(?m)^To: .*", "To: " + report.customer.address()))
+        .forEach(each -> put(report, each));
+  }
+
+  private static void put(Report report, String email) {
     report.body.put(
         "message", Map.of("mime", Base64.getEncoder().encodeToString(email.getBytes(UTF_8))));
-    return report;
   }
 
   /** What a search of the shop's table must look for; nothing for another report. */

@@ -181,6 +181,7 @@ final class Operator {
   void retry(Report failed) {
     world.orderService.post("/shop-outbox/" + failed.row + "/retry", failed.body).requireSuccess();
     failed.invalid = false;
+    failed.readdressedTo = null;
     failed.state = State.WAITING_ROW;
   }
 

@@ -1,10 +1,13 @@
 package id.kabar.model;
 
+import static java.util.stream.Collectors.partitioningBy;
+
 import id.kabar.model.Report.State;
 import id.kabar.model.SimulatedProvider.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -82,22 +85,38 @@ final class Privacy {
         () -> "Kabar has stored " + inRow);
   }
 
-  /** Limit: a former address returns with a row or a failing event that still carries it. */
+  /**
+   * Limit: a former address returns with a row or a failing event that still carries it, even if
+   * the same request has erased another order with that address entirely.
+   */
   void checkErasures() {
-    shop.reports(State.RECORDED).stream()
-        .filter(Report::isErasure)
-        .forEach(
-            each ->
-                checkErasure(
-                    each,
-                    each.type == Report.Type.ERASURE
-                        ? Set.of()
-                        : Set.of("kabar_outbox", "dead_letter")));
+    for (Report erasure : shop.reports(State.RECORDED)) {
+      if (erasure.isErasure()) {
+        Map<Boolean, List<String>> data =
+            dataOf(erasure).stream()
+                .collect(
+                    partitioningBy(
+                        each -> !erasure.is(Report.Type.ERASURE) || isFormerOfKeptOrder(each)));
+        requireGone(data.get(false), Set.of());
+        requireGone(data.get(true), Set.of("kabar_outbox", "dead_letter"));
+      }
+    }
+  }
+
+  void checkErasure(Report erasure) {
+    requireGone(dataOf(erasure), Set.of());
+  }
+
+  private boolean isFormerOfKeptOrder(String address) {
+    return shop.customers().stream()
+        .anyMatch(each -> each.hasErasedInKabar(address) && !each.hasInKabar(Report.Type.ERASURE));
   }
 
   /** Limit: it searches the tables of all three databases, because no route could prove this. */
-  void checkErasure(Report erasure, Set<String> exceptTables) {
-    List<String> data = dataOf(erasure);
+  private void requireGone(List<String> data, Set<String> exceptTables) {
+    if (data.isEmpty()) {
+      return;
+    }
     List<String> tables =
         Stream.of(world.shopDatabase, world.orders, world.notifications)
             .flatMap(each -> each.tablesWith(data).stream())

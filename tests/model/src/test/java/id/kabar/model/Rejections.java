@@ -76,7 +76,7 @@ final class Rejections {
       case OTHER_ADDRESS ->
           report.carriesOrder()
               && customer.hasOrderInKabar()
-              && !customer.addressesInKabar().contains(report.address());
+              && !customer.addressesInKabar().contains(report.addressAsRead());
       case NUMBER_DISPUTED -> isRow && isDisputed(report);
       case ADDRESS_IN_DOUBT -> isRow && !report.is(CORRECTION) && customer.hasOpenCorrection();
     };
@@ -107,11 +107,11 @@ final class Rejections {
                     .filter(
                         each -> each.isRejected() && each.rejections.contains(Cause.OTHER_ADDRESS)),
                 waitingBefore.stream())
-            .map(Report::address)
+            .map(Report::addressAsRead)
             .collect(toCollection(HashSet::new));
     customer.addressesInKabar().forEach(disputed::remove);
     if (!customer.hasOrderInKabar() && !waitingBefore.isEmpty()) {
-      disputed.remove(waitingBefore.getFirst().address());
+      disputed.remove(waitingBefore.getFirst().addressAsRead());
     }
     return !report.carriesOrder()
         && (customer.disputed || !disputed.isEmpty())

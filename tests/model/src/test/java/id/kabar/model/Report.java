@@ -89,6 +89,9 @@ final class Report {
 
   long firstRow;
 
+  /** What the erasure of a former address has put into its latest row; null if none has. */
+  String readdressedTo;
+
   /** When its first row was committed. */
   Instant insertedAt = Instant.MAX;
 
@@ -133,6 +136,11 @@ final class Report {
   /** The customer's address, if it has one. */
   String address() {
     return text("customerEmail");
+  }
+
+  /** The address that Kabar reads when it applies the report. */
+  String addressAsRead() {
+    return readdressedTo == null ? address() : readdressedTo;
   }
 
   /** Its place among its customer's reports. */

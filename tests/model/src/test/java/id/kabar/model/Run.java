@@ -56,7 +56,7 @@ final class Run {
     support = new Support(world, shop, entrances, guarantees);
     operator = new Operator(world, shop, guarantees);
     restores = new Restores(world, shop, entrances, sender, guarantees);
-    erasures = new Erasures(world, shop, entrances, guarantees);
+    erasures = new Erasures(world, shop, entrances, operator, guarantees);
     runbook = new Runbook(world, shop, entrances, erasures);
     trace = new Trace(world, shop, guarantees.ledger);
   }

@@ -44,6 +44,7 @@ final class Runbook {
       world.advance(Duration.ofMillis(1));
       if (source != Source.LOG) {
         report.body.replace("customerEmail", report.customer.address());
+        MimeMessages.readdress(report);
         if (report.body.containsKey("totalAmount")) {
           report.takeCurrentTotal();
         }
