@@ -388,6 +388,12 @@ public class Order implements Persistable<UUID> {
     return recipient.matches(digest, identity().salt());
   }
 
+  /** Whether this is the digest of an address that the order had, and no longer has. */
+  public boolean hasReplaced(ErasedAddress digest) {
+    return hasHad(digest)
+        && !ErasedAddress.matches(digest.stored(), recipient.current(), identity().salt());
+  }
+
   public void restoreFirstAddress(ErasedAddress first) {
     recipient = new Recipient(recipient.customerEmail(), List.of(first.stored()));
   }

@@ -105,11 +105,15 @@ record CorrectionsFirst(
 
   /**
    * Creates the lost order of a readdressed row with its erased first address, so that its events
-   * get the ids that they had.
+   * get the ids that they had. If the order has replaced that address, the row is its customer's,
+   * although the erasure may have given it the address of a correction that is lost.
    */
   void placeAsBefore(Object request, RowOrigin own, ErasedAddress first) {
     if (request instanceof PlaceOrder order && !first.eventIds().isEmpty()) {
-      payments.placeIfAbsent(order.toNewOrder(), own, first);
+      Order placed = payments.placeIfAbsent(order.toNewOrder(), own, first).value();
+      if (placed.hasReplaced(first)) {
+        placed.addFormerAddress(order.customerEmail());
+      }
     }
   }
 
