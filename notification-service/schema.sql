@@ -744,12 +744,13 @@ CREATE FUNCTION public.place_dead_letter() RETURNS trigger
     LANGUAGE plpgsql
     SET enable_seqscan TO 'off'
     AS $$
+declare
+    email constant processed_event := (select p from processed_event p where event_id = new.event_id);
 begin
-    select coalesce(type, 'id.kabar.OrderPaid.v1'), coalesce(received_at, created_at)
-    into new.email_type, new.email_received_at
-    from processed_event
-    where event_id = new.event_id;
-    new.email_received_at := coalesce(new.email_received_at, new.first_failed_at);
+    if email.event_id is not null then
+        new.email_type := coalesce(email.type, 'id.kabar.OrderPaid.v1');
+    end if;
+    new.email_received_at := coalesce(email.received_at, email.created_at, new.email_received_at, new.first_failed_at);
     return new;
 end $$;
 
@@ -1996,6 +1997,8 @@ CREATE TRIGGER count_updated_from AFTER UPDATE ON public.expected_event REFERENC
 CREATE TRIGGER count_updated_to AFTER UPDATE ON public.expected_event REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION public.count_expected_events('1');
 
 CREATE TRIGGER fill_inbox_columns BEFORE INSERT OR UPDATE OF payload ON public.inbox FOR EACH ROW EXECUTE FUNCTION public.fill_inbox_columns();
+
+CREATE TRIGGER move_dead_letter BEFORE UPDATE OF state ON public.dead_letter FOR EACH ROW WHEN (((new.event_id IS NOT NULL) AND (new.state = ANY (ARRAY['OPEN'::text, 'DISCARDED'::text])))) EXECUTE FUNCTION public.place_dead_letter();
 
 CREATE TRIGGER note_finished_email AFTER INSERT OR UPDATE OF state ON public.dead_letter FOR EACH ROW WHEN (((new.event_id IS NOT NULL) AND ((new.state = 'DISCARDED'::text) OR public.is_reported_failure(new.cause)))) EXECUTE FUNCTION public.note_finished_email();
 

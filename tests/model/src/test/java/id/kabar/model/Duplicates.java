@@ -1,6 +1,7 @@
 package id.kabar.model;
 
 import id.kabar.model.SimulatedProvider.Message;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -96,6 +97,12 @@ final class Duplicates {
         () -> report.email + " was accepted under " + ids + " ids");
   }
 
+  /** Limit: a report that orders has lost is recognized only for the ledger's retention. */
+  boolean isForgottenAt(Instant time, Message message, Report report) {
+    return report.lost
+        && world.relay.firstEventAt(message.email()).plus(Retention.LEDGER).isBefore(time);
+  }
+
   /**
    * Limit: nothing shows that an email was sent if both databases and Kafka have lost its event,
    * unless Kabar recovers its row, or the shop dates its report before a declared restore.
@@ -108,10 +115,7 @@ final class Duplicates {
     // changed.
     boolean underAnotherKey =
         world.provider.supportsIdempotencyKeys() && !repeat.key().equals(message.key());
-    // Limit: a report that orders has lost is recognized only for the ledger's retention after its
-    // event.
-    if (report.lost
-        && world.relay.firstEventAt(message.email()).plus(Retention.LEDGER).isBefore(repeat.at())) {
+    if (isForgottenAt(repeat.at(), message, report)) {
       return false;
     }
     // Limit: an erased row is not recovered, and Kabar may take its repeat for a new report.

@@ -93,9 +93,11 @@ final class Expiries {
   }
 
   private void checkNotShownAsUnsent(JsonNode email) {
+    Instant received = Instant.parse(email.required("at").asString());
     boolean accepted =
         world.provider.accepted().stream()
             .filter(each -> each.key().equals(Views.idOf(email)))
+            .filter(each -> !duplicates.isForgottenAt(received, each, shop.reportOf(each.email())))
             .anyMatch(each -> duplicates.hasLeftATrace(each, each, shop.reportOf(each.email())));
     Guarantee.LEDGER_IS_TRUE.require(
         !accepted || !email.required("situation").asString().equals("EXPIRED"),
