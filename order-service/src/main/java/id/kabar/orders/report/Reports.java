@@ -144,6 +144,11 @@ public class Reports {
   /** Closes the rejected report of a row that an operator has dismissed. */
   public void dismiss(RowKey rowKey) {
     rejected.dismissRow(rowKey);
+    forgetCorrection(rowKey);
+  }
+
+  /** Deletes what is kept of this row if it corrects an unknown order. */
+  public void forgetCorrection(RowKey rowKey) {
     corrections.early().forget(rowKey);
   }
 

@@ -108,7 +108,9 @@ public class LostRows {
     if (server.shopRestoredAt() != null) {
       markUnfinishedAsLost(shop, server.shopRestoredAt().toEpochMilli());
     }
-    var rows = new DoneRows(Math.min(since, now) - OVERLAP);
+    long from = Math.min(since, now) - OVERLAP;
+    forgetErasedCorrections(shop, from);
+    var rows = new DoneRows(from);
     boolean olderVersion = false;
     List<Done> page;
     do {
@@ -135,6 +137,15 @@ public class LostRows {
     shop.inTransaction(_ -> shop.sql(ShopOutboxSql.UNFINISHED).query(mark).list()).stream()
         .gather(Gatherers.windowFixed(DoneRows.PAGE_SIZE))
         .forEach(marks -> shop.inTransaction(_ -> shop.batch(ShopOutboxSql.MARK_LOST, marks)));
+  }
+
+  /** A restore brings back the address of an erased row that corrected an unknown order. */
+  private void forgetErasedCorrections(ShopConnection shop, long from) {
+    RowMapper<RowKey> key = (row, _) -> new RowKey(row.getLong("id"), row.getLong("created_ms"));
+    var query =
+        shop.sql(ShopOutboxSql.ERASED_SINCE).param("due", from).param("erased", Mark.ERASED);
+    List<RowKey> erased = shop.inTransaction(_ -> query.query(key).list());
+    runInKabar(() -> erased.forEach(reports::forgetCorrection));
   }
 
   private void reopenLost(ShopConnection shop, List<Done> rows) {

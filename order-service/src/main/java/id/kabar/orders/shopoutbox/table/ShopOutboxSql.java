@@ -150,6 +150,13 @@ public final class ShopOutboxSql {
       limit :limit
       """;
 
+  public static final String ERASED_SINCE =
+      """
+      select id, EPOCH_MS[created_at] as created_ms
+      from kabar_outbox
+      where status = 'done' and due_ms >= :due and error = :erased
+      """;
+
   public static final String REOPEN =
       """
       update kabar_outbox
