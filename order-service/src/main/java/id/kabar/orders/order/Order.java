@@ -90,9 +90,7 @@ public class Order implements Persistable<UUID> {
   private @Nullable UUID paymentEventId;
   private @Nullable Long payLaterRevision; // the highest of the reports with payLater
   private @Nullable Long placedByRow;
-  private int followUps;
-  private @Nullable UUID lastEventId;
-  private @Nullable Instant lastEventAt;
+  @Embedded private EventChain events = EventChain.EMPTY;
 
   @ElementCollection
   @CollectionTable(name = "order_change", joinColumns = @JoinColumn(name = "order_id"))
@@ -157,20 +155,12 @@ public class Order implements Persistable<UUID> {
         : Optional.of(new OrderPaid(eventId, snapshot(), now, position));
   }
 
-  /**
-   * The payment of an ordinary order is not counted as a follow-up, even after a requested email,
-   * as in the orders that 0.2.0 stored.
-   */
   private EventPosition positionOfPayment(UUID eventId, Instant now) {
     if (isPaidLater()) {
       return advance(eventId, now);
     }
-    if (!hasFollowUps()) {
-      return EventPosition.FIRST;
-    }
-    var position = new EventPosition(followUps + 1, null, lastEventId, lastEventAt);
-    lastEventId = eventId;
-    lastEventAt = now;
+    EventPosition position = events.next(null);
+    events = events.withOrdinaryPayment(eventId, now);
     return position;
   }
 
@@ -509,16 +499,11 @@ public class Order implements Persistable<UUID> {
   }
 
   public EventPosition advance(UUID eventId, Instant now) {
-    boolean afterPayment = hasOrdinaryPayment() && followUps == 0;
-    followUps++;
-    var position =
-        new EventPosition(
-            hasOrdinaryPayment() ? followUps + 1 : followUps,
-            paymentEventIdAt(now),
-            afterPayment ? paymentEventId : lastEventId,
-            afterPayment ? paymentRecordedAt() : lastEventAt);
-    lastEventId = eventId;
-    lastEventAt = now;
+    EventPosition position =
+        hasOrdinaryPayment()
+            ? events.nextAfterPayment(paymentEventId, paymentRecordedAt())
+            : events.next(paymentEventIdAt(now));
+    events = events.withFollowUp(eventId, now);
     return position;
   }
 
@@ -537,12 +522,13 @@ public class Order implements Persistable<UUID> {
           new OrderPaid(
               eventId, snapshot(), requireNonNull(paymentRecordedAt()), EventPosition.FIRST));
     }
+    UUID lastEventId = events.lastEventId();
     return status == OrderStatus.CANCELLED && !isPaidLater() && lastEventId != null
         ? Optional.of(
             new OrderCancelled(
                 lastEventId,
                 snapshot(),
-                requireNonNull(lastEventAt),
+                requireNonNull(events.lastEventAt()),
                 EventPosition.FIRST,
                 changes().cancellation().map(OrderChange::reportedAt).orElse(null)))
         : Optional.empty();
@@ -650,7 +636,7 @@ public class Order implements Persistable<UUID> {
   }
 
   public boolean hasFollowUps() {
-    return followUps > 0;
+    return events.hasFollowUps();
   }
 
   /**
