@@ -31,7 +31,10 @@ public record Failure(Diagnosis diagnosis, FailureKind kind, Scope scope, Refusa
 
   private static Failure ofSender(Diagnosis diagnosis, String settings) {
     return new Failure(
-        diagnosis.withSettings(settings), FailureKind.ACCOUNT, Scope.THIS_CALL, RefusalMark.NONE);
+        diagnosis.withSettings(settings),
+        FailureKind.ACCOUNT,
+        Scope.KIND_DECIDES,
+        RefusalMark.NONE);
   }
 
   /** An unexplained rejection that several recipients in a row have got. */

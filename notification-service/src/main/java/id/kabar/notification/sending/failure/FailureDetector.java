@@ -63,8 +63,8 @@ public final class FailureDetector {
       case REJECTED, DEFERRED ->
           isCommon(failed)
               ? Failure.ofCommonRejection(diagnosis, mark)
-              : failed.verdict(Scope.THIS_CALL);
-      case RECIPIENT, BUSY, KEY_IN_FLIGHT, KEY_CONFLICT -> failed.verdict(Scope.THIS_CALL);
+              : failed.verdict(Scope.KIND_DECIDES);
+      case RECIPIENT, BUSY, KEY_IN_FLIGHT, KEY_CONFLICT -> failed.verdict(Scope.KIND_DECIDES);
     };
   }
 
@@ -73,14 +73,14 @@ public final class FailureDetector {
             || failed.suspendedForIt()
             || !failed.isIsolated()
         ? Scope.ALL_EMAILS
-        : Scope.THIS_CALL;
+        : Scope.KIND_DECIDES;
   }
 
   private Scope scopeOfQuota(Evidence failed) {
     if (limitsOthers(failed) || !failed.isIsolated()) {
       return Scope.ALL_EMAILS;
     }
-    return failed.othersSucceeded() ? Scope.THIS_EMAIL : Scope.THIS_CALL;
+    return failed.othersSucceeded() ? Scope.SPENDS_ATTEMPTS : Scope.KIND_DECIDES;
   }
 
   private Scope scopeOfRateLimit(Evidence failed, @Nullable History same, long now) {
@@ -89,10 +89,10 @@ public final class FailureDetector {
       boolean noOtherLimitedSince = same != null && throttledAt - same.latest() <= 0;
       // HTTP defines 429 as the client's limit; a mail server may limit a single recipient.
       if (noOtherLimitedSince && (failed.othersSucceeded() || !failed.diagnosis().isHttp())) {
-        return Scope.THIS_EMAIL;
+        return Scope.SPENDS_ATTEMPTS;
       }
       if (failed.isIsolated()) {
-        return Scope.THIS_CALL;
+        return Scope.KIND_DECIDES;
       }
     }
     throttledAt = now;

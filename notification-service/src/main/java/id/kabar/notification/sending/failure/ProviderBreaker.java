@@ -37,7 +37,7 @@ final class ProviderBreaker {
       breaker.onError(
           nanosOf(call), TimeUnit.NANOSECONDS, new EmailNotSent(failed.diagnosis().report()));
     }
-    return isOpen() || call.probe() ? Scope.ALL_EMAILS : Scope.THIS_CALL;
+    return isOpen() || call.probe() ? Scope.ALL_EMAILS : Scope.KIND_DECIDES;
   }
 
   /** An email's first error counts. Its later ones count only while several recipients fail. */

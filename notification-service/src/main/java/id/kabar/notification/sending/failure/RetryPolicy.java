@@ -89,11 +89,11 @@ public class RetryPolicy {
           case QUOTA ->
               switch (failure.scope()) {
                 case ALL_EMAILS -> retry(email, attempt, false, Duration.ZERO);
-                case THIS_EMAIL -> defer(email, attempt, deferral);
-                case THIS_CALL -> retry(email, attempt, false, deferral);
+                case SPENDS_ATTEMPTS -> defer(email, attempt, deferral);
+                case KIND_DECIDES -> retry(email, attempt, false, deferral);
               };
           case RATE_LIMIT ->
-              failure.scope() == Scope.THIS_EMAIL
+              failure.scope() == Scope.SPENDS_ATTEMPTS
                   ? retry(email, attempt, true, growingBackoff(email.failures() + 1))
                   : retry(email, attempt, forced, active ? backoff : Duration.ZERO);
           case UNAVAILABLE -> retry(email, attempt, active, active ? backoff : Duration.ZERO);

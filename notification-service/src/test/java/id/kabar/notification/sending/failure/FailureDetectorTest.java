@@ -236,7 +236,7 @@ class FailureDetectorTest {
     assertThat(IntStream.range(0, 5).mapToObj(_ -> fail(1, limit))).allMatch(Failure::affectsAll);
     succeed();
     assertThat(IntStream.range(0, 5).mapToObj(_ -> fail(1, limit)))
-        .allMatch(failure -> failure.scope() == Scope.THIS_EMAIL);
+        .allMatch(failure -> failure.scope() == Scope.SPENDS_ATTEMPTS);
   }
 
   @Test
@@ -252,7 +252,7 @@ class FailureDetectorTest {
     for (int pause = 0; pause < 10; pause++) {
       succeed();
       assertThat(IntStream.range(0, 2).mapToObj(email -> fail(email, limit)))
-          .noneMatch(failure -> failure.scope() == Scope.THIS_EMAIL);
+          .noneMatch(failure -> failure.scope() == Scope.SPENDS_ATTEMPTS);
       fail(2, limit);
       fail(3, limit);
     }
@@ -329,7 +329,7 @@ class FailureDetectorTest {
     succeed();
     detector.onSuccess(slow);
 
-    assertThat(fail(0, quota).scope()).isEqualTo(Scope.THIS_EMAIL);
+    assertThat(fail(0, quota).scope()).isEqualTo(Scope.SPENDS_ATTEMPTS);
   }
 
   @Test

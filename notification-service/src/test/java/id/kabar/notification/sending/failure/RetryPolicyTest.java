@@ -59,7 +59,7 @@ class RetryPolicyTest {
   @ParameterizedTest
   @EnumSource(names = {"QUOTA", "RATE_LIMIT"})
   void deadLettersAnEmailThatKeepsGettingALimitAlone(FailureKind kind) {
-    var failure = failure(FailureReport.http(429, null, ""), kind, Scope.THIS_EMAIL);
+    var failure = failure(FailureReport.http(429, null, ""), kind, Scope.SPENDS_ATTEMPTS);
     assertThat(policy.afterFailure(claimed(0, null), SMTP, failure, true, false))
         .isInstanceOfSatisfying(Retry.class, retry -> assertThat(retry.failures()).isOne());
     assertThat(policy.afterFailure(claimed(4, null), SMTP, failure, true, false))
@@ -126,7 +126,7 @@ class RetryPolicyTest {
         new Failure(
             diagnosis(FailureReport.smtp(Stage.END_OF_DATA, 550, reply)),
             FailureKind.REJECTED,
-            Scope.THIS_CALL,
+            Scope.KIND_DECIDES,
             new RefusalMark.Repeated(sharedFor));
 
     Retry secret = (Retry) policy.afterFailure(GivenEmails.secret(), SMTP, failure, true, false);
@@ -155,7 +155,7 @@ class RetryPolicyTest {
         new Failure(
             diagnosis(report),
             kind,
-            suspended ? Scope.ALL_EMAILS : Scope.THIS_CALL,
+            suspended ? Scope.ALL_EMAILS : Scope.KIND_DECIDES,
             new RefusalMark.Repeated(sharedFor)),
         !suspended,
         false);
@@ -179,7 +179,7 @@ class RetryPolicyTest {
   @Test
   void retryAfterOfOneEmailDelaysThatEmail() {
     FailureReport report = FailureReport.http(429, null, "").withRetryAfter(Duration.ofDays(1));
-    var failure = failure(report, FailureKind.RATE_LIMIT, Scope.THIS_CALL);
+    var failure = failure(report, FailureKind.RATE_LIMIT, Scope.KIND_DECIDES);
     assertThat(((Retry) policy.afterFailure(claimed(0, null), HTTP, failure, true, false)).delay())
         .hasMinutes(5);
   }
