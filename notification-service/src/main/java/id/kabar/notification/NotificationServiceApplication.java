@@ -1,5 +1,7 @@
 package id.kabar.notification;
 
+import id.kabar.notification.provider.CallLimits;
+import id.kabar.notification.settings.NotificationSettings;
 import java.time.Clock;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -17,5 +19,10 @@ class NotificationServiceApplication {
   @Bean
   Clock clock() {
     return Clock.systemUTC();
+  }
+
+  @Bean
+  CallLimits callLimits(NotificationSettings settings) {
+    return new CallLimits(settings.inFlight(), settings.ledger().claimLifetime());
   }
 }

@@ -1,7 +1,6 @@
 package id.kabar.notification.provider;
 
 import id.kabar.notification.settings.EmailSettings;
-import id.kabar.notification.settings.NotificationSettings;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +23,7 @@ public class EmailProviders {
   private final @Nullable SelectedProvider fallback;
   private final Duration claimLifetime;
 
-  EmailProviders(ListableBeanFactory beans, EmailSettings email, NotificationSettings settings) {
+  EmailProviders(ListableBeanFactory beans, EmailSettings email, CallLimits limits) {
     this.primary =
         select(beans, "email.provider", email.provider(), email.idempotencyKeys(), email);
     String second = email.fallbackProvider();
@@ -38,7 +37,7 @@ public class EmailProviders {
     }
     this.claimLifetime =
         Stream.concat(
-                Stream.of(settings.ledger().claimLifetime()),
+                Stream.of(limits.claimLifetime()),
                 Stream.of(primary, fallback)
                     .filter(Objects::nonNull)
                     .map(each -> each.maxCallTime().plus(CLAIM_MARGIN)))

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
 import id.kabar.notification.settings.EmailSettings;
-import id.kabar.notification.settings.NotificationSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.security.cert.CertificateException;
@@ -57,7 +56,7 @@ public final class HttpApi {
   HttpApi(
       RestClient.Builder http,
       EmailSettings settings,
-      NotificationSettings notification,
+      CallLimits limits,
       JsonMapper json,
       Clock clock,
       Environment environment) {
@@ -67,7 +66,7 @@ public final class HttpApi {
             .orElseGet(() -> DEFAULT_TIMEOUT_WITHOUT_KEYS);
     this.http =
         http.requestFactory(
-                requests(settings.connectTimeout(), timeoutWithoutKeys, notification.inFlight()))
+                requests(settings.connectTimeout(), timeoutWithoutKeys, limits.inFlight()))
             .build();
     this.json = json;
     this.clock = clock;

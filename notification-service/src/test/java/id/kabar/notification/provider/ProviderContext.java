@@ -1,10 +1,12 @@
 package id.kabar.notification.provider;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,12 +39,18 @@ public final class ProviderContext {
     context.registerBean(RestClient.Builder.class, () -> RestClient.builder());
     context.registerBean(JsonMapper.class, JsonMapper::shared);
     context.registerBean(Clock.class, Clock::systemUTC);
-    context.register(Settings.class, HttpApi.class);
+    context.registerBean(providerClass("CallLimits"), 64, Duration.ofSeconds(15));
+    context.register(Settings.class, providerClass("HttpApi"));
     context.scan(
         Stream.of("http", "resend", "ses", "postmark", "sendgrid", "plugin")
             .map(name -> PACKAGE + "." + name)
             .toArray(String[]::new));
     context.refresh();
     return context;
+  }
+
+  /** By name, because the providers' own tests use this class. */
+  private static Class<?> providerClass(String name) {
+    return ClassUtils.resolveClassName(PACKAGE + "." + name, null);
   }
 }

@@ -22,16 +22,19 @@ import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.notification.sending.failure.FailureClassifier;
-import id.kabar.notification.settings.GivenSettings;
+import id.kabar.notification.settings.EmailSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import tools.jackson.databind.JsonNode;
 
 class HttpProviderTest extends ProviderContract {
@@ -108,10 +111,11 @@ class HttpProviderTest extends ProviderContract {
   @Test
   void usesTheConfiguredPathAndCredentials() {
     var settings = new HttpSettings("send", "X-Api-Key", "secret\n");
+    EmailSettings email =
+        new Binder(new MapConfigurationPropertySource(Map.of("email.url", url() + "/")))
+            .bindOrCreate("email", EmailSettings.class);
 
-    new HttpProvider(
-            context.getBean(HttpApi.class), GivenSettings.email("url", url() + "/"), settings)
-        .send(KEY, EMAIL);
+    new HttpProvider(context.getBean(HttpApi.class), email, settings).send(KEY, EMAIL);
 
     LoggedRequest request = onlyRequest();
     assertThat(request.getUrl()).isEqualTo("/send");
