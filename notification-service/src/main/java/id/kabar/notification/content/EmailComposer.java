@@ -2,7 +2,7 @@ package id.kabar.notification.content;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
@@ -97,7 +97,8 @@ public class EmailComposer {
 
   /** As {@link #compose(ParsedEvent, RequestForm)}, for a preview. */
   public Optional<Email> compose(Envelope envelope) {
-    return compose(ParsedEvent.of(envelope), RequestForm.FIRST).map(MimeConverter::forStaff);
+    return compose(ParsedEvent.of(envelope), RequestForm.FIRST)
+        .map(DerivedBodies.CONVERTER::forStaff);
   }
 
   /**

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
-import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.content.mime.MimeHeaders;
 import id.kabar.notification.content.mime.MimeSender;
 import id.kabar.notification.content.templates.DerivedBodies;
@@ -75,7 +74,7 @@ class MessageEmails {
             email ->
                 event.lineage().isCopy()
                     ? ShopCopy.of(
-                        MimeConverter.forStaff(email),
+                        DerivedBodies.CONVERTER.forStaff(email),
                         event.address(DerivedEvents.COPY_TO),
                         templates.select(brand, new ReceiptEmail(), null).template().labels())
                     : email);

@@ -4,7 +4,7 @@ import id.kabar.notification.attachment.Download;
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.RequestAttachments;
 import id.kabar.notification.content.EmailComposer;
-import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.inbox.ClaimedEmail;
@@ -58,7 +58,11 @@ class EmailPreparer {
         case Email fields -> attach(email, event, fields, route);
         case RawEmail mime when route.provider().supportsRawEmails() -> ready(email, event, mime);
         case RawEmail mime ->
-            attach(email, event, MimeConverter.convert(mime, route.provider()::hasFieldFor), route);
+            attach(
+                email,
+                event,
+                DerivedBodies.CONVERTER.convert(mime, route.provider()::hasFieldFor),
+                route);
       };
     } catch (RuntimeException e) {
       return new Ended(outcomes.notComposed(email, route, event.visibility(), e));

@@ -1,7 +1,7 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.content.mime.NotConvertible;
+import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureReport;
@@ -49,7 +49,8 @@ final class SecretFailures {
           switch (outgoing) {
             case Email built -> built;
             case RawEmail raw ->
-                new RenderWarnings().during(() -> MimeConverter.convert(raw)); // discards them
+                new RenderWarnings()
+                    .during(() -> DerivedBodies.CONVERTER.convert(raw)); // discards them
           };
       return (email.subject() + email.text() + email.html()).toLowerCase(Locale.ROOT)::contains;
     } catch (NotConvertible unreadable) {

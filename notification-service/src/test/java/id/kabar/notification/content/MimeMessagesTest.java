@@ -9,7 +9,7 @@ import static org.mockito.Mockito.when;
 
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.attachment.Message;
-import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
@@ -134,7 +134,7 @@ class MimeMessagesTest {
   void conversionKeepsTheNoteOfAnUnusableReplyAddress() {
     stored("Reply-To: a@toko.example, b@toko.example, josé@example.com\n");
 
-    Email email = MimeConverter.convert(compose(event, SenderForm.OWN));
+    Email email = DerivedBodies.CONVERTER.convert(compose(event, SenderForm.OWN));
 
     assertThat(RawMessage.decoded(email.headers().get("X-Original-Reply-To")))
         .contains("b@", "josé@");

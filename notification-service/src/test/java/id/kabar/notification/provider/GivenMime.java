@@ -2,6 +2,7 @@ package id.kabar.notification.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.support.mime.RawMessage;
 
@@ -10,6 +11,9 @@ public final class GivenMime {
 
   /** Precedes the given headers and body of an email. */
   public static final String HEAD = "From: billing@toko.example\nMessage-ID: <1@app>\n";
+
+  /** Leaves a derived body as its source is. The service tests the real derivation. */
+  public static final MimeConverter CONVERTER = new MimeConverter(html -> html, text -> text);
 
   private GivenMime() {}
 

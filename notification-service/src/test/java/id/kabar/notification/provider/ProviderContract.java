@@ -17,7 +17,6 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.sun.management.ThreadMXBean;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.sending.failure.FailureClassifier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -455,7 +454,7 @@ public abstract class ProviderContract {
   }
 
   protected Email converted(RawEmail email) {
-    return MimeConverter.convert(email, provider::hasFieldFor);
+    return GivenMime.CONVERTER.convert(email, provider::hasFieldFor);
   }
 
   /** The text has single quotes, and KEY for the event id. */

@@ -1,7 +1,7 @@
 package id.kabar.model;
 
 import id.kabar.model.Faults.Fault;
-import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
@@ -135,7 +135,7 @@ final class SimulatedProvider implements RawEmailProvider {
   @Override
   public String sendRaw(UUID key, RawEmail email, Handover handover) {
     handover.begin();
-    return receive(key, MimeConverter.forStaff(email), email.message());
+    return receive(key, DerivedBodies.CONVERTER.forStaff(email), email.message());
   }
 
   private String receive(UUID key, Email email, RawMessage mime) {

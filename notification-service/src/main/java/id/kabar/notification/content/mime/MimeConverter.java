@@ -3,7 +3,6 @@ package id.kabar.notification.content.mime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.Email;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -56,10 +56,17 @@ public final class MimeConverter {
   /** A derived body can have many times the size of its source. */
   private static final int MAX_SOURCE_LENGTH = 1024 * 1024;
 
-  private MimeConverter() {}
+  private final UnaryOperator<String> textOfHtml;
+  private final UnaryOperator<String> htmlOfText;
+
+  /** Takes the functions that derive the body that a message lacks. */
+  public MimeConverter(UnaryOperator<String> textOfHtml, UnaryOperator<String> htmlOfText) {
+    this.textOfHtml = textOfHtml;
+    this.htmlOfText = htmlOfText;
+  }
 
   /** As below, for a provider without fields for headers. */
-  public static Email convert(RawEmail raw) {
+  public Email convert(RawEmail raw) {
     return convert(raw, _ -> false);
   }
 
@@ -69,12 +76,11 @@ public final class MimeConverter {
    * @param hasFieldFor selects the headers that the provider gets as instructions
    * @throws NotConvertible if it is encrypted, malformed or too complex
    */
-  public static Email convert(RawEmail raw, Predicate<String> hasFieldFor) {
+  public Email convert(RawEmail raw, Predicate<String> hasFieldFor) {
     var bodies = new MimeBodies(raw.message());
     String text = bodies.text;
     if (text.isBlank()) {
-      String derived =
-          DerivedBodies.textOf(cut(bodies.html, MAX_SOURCE_LENGTH, "derived text"), false);
+      String derived = textOfHtml.apply(cut(bodies.html, MAX_SOURCE_LENGTH, "derived text"));
       text = derived.isEmpty() ? subject(raw) : derived;
     } else if (bodies.html.isBlank() && text.length() > MAX_SOURCE_LENGTH) {
       bodies.files.add(
@@ -101,7 +107,7 @@ public final class MimeConverter {
   }
 
   /** For a preview or the shop's copy, which get a message that cannot be converted as a file. */
-  public static Email forStaff(Outgoing outgoing) {
+  public Email forStaff(Outgoing outgoing) {
     return switch (outgoing) {
       case Email email -> email;
       case RawEmail raw -> {
@@ -122,8 +128,7 @@ public final class MimeConverter {
     };
   }
 
-  private static Email email(
-      RawEmail raw, String text, String html, Predicate<String> hasFieldFor) {
+  private Email email(RawEmail raw, String text, String html, Predicate<String> hasFieldFor) {
     RawMessage message =
         MimeSender.withReplyAddresses(
             hasFieldFor.test("Reply-To") ? MAX_REPLY_ADDRESSES : 1,
@@ -133,7 +138,7 @@ public final class MimeConverter {
         raw.to(),
         subject(raw),
         text,
-        html.isBlank() ? DerivedBodies.htmlOf(text, false) : html,
+        html.isBlank() ? htmlOfText.apply(text) : html,
         raw.replyTo(),
         headers(message.without(RESERVED.or(hasFieldFor)), raw.confidential()),
         List.of(),

@@ -1,5 +1,6 @@
 package id.kabar.notification.content.templates;
 
+import id.kabar.notification.content.mime.MimeConverter;
 import java.util.Map;
 
 /**
@@ -11,6 +12,10 @@ public final class DerivedBodies {
 
   /** The key of {@code former} in the context of a template. */
   public static final String FORMER = "-former";
+
+  /** Converts a MIME message to fields, with the bodies of this class. */
+  public static final MimeConverter CONVERTER =
+      new MimeConverter(html -> textOf(html, false), text -> htmlOf(text, false));
 
   private DerivedBodies() {}
 

@@ -196,7 +196,8 @@ class MimeConverterTest {
   @Test
   void privateMessageCannotSwitchTrackingOn() {
     Email email =
-        MimeConverter.convert(GivenMime.email("X-PM-TrackLinks: HtmlAndText\n\nHalo", true, false));
+        GivenMime.CONVERTER.convert(
+            GivenMime.email("X-PM-TrackLinks: HtmlAndText\n\nHalo", true, false));
 
     assertThat(email.confidential()).isTrue();
     assertThat(email.headers()).containsOnlyKeys("Message-ID");
@@ -226,8 +227,8 @@ class MimeConverterTest {
   void staffGetAnEncryptedMessageAsAFile() {
     RawEmail raw = GivenMime.email(multipart("encrypted", "\nVersion: 1", "\nAA"));
 
-    assertThat(MimeConverter.forStaff(raw).text()).contains("encrypted");
-    assertThat(MimeConverter.forStaff(raw).attachments().getFirst().content())
+    assertThat(GivenMime.CONVERTER.forStaff(raw).text()).contains("encrypted");
+    assertThat(GivenMime.CONVERTER.forStaff(raw).attachments().getFirst().content())
         .isEqualTo(raw.message().toBytes());
   }
 
@@ -249,7 +250,8 @@ class MimeConverterTest {
               SenderForm.OWN);
 
       Email email =
-          MimeConverter.forStaff(new RawEmail(message, brand, "ani@example.com", false, false));
+          GivenMime.CONVERTER.forStaff(
+              new RawEmail(message, brand, "ani@example.com", false, false));
 
       assertThat(message.values("From"))
           .singleElement()
@@ -272,6 +274,6 @@ class MimeConverterTest {
   }
 
   private Email convert(String text) {
-    return warnings.during(() -> MimeConverter.convert(GivenMime.email(text)));
+    return warnings.during(() -> GivenMime.CONVERTER.convert(GivenMime.email(text)));
   }
 }

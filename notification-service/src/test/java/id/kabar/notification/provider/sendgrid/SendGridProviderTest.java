@@ -24,7 +24,6 @@ import com.sendgrid.helpers.mail.objects.OpenTrackingSetting;
 import com.sendgrid.helpers.mail.objects.Setting;
 import com.sendgrid.helpers.mail.objects.SubscriptionTrackingSetting;
 import com.sendgrid.helpers.mail.objects.TrackingSettings;
-import id.kabar.notification.content.mime.MimeConverter;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.GivenMime;
@@ -188,7 +187,7 @@ class SendGridProviderTest extends ProviderContract {
 
   @Test
   void bulkBypassesNoUnsubscribe() {
-    provider.send(KEY, MimeConverter.convert(GivenMime.email("\nNews", false, true)));
+    provider.send(KEY, GivenMime.CONVERTER.convert(GivenMime.email("\nNews", false, true)));
 
     assertThat(onlyRequest().getBodyAsString()).contains("News").doesNotContain("bypass");
   }
