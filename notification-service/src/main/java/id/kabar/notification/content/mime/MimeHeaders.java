@@ -2,7 +2,7 @@ package id.kabar.notification.content.mime;
 
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.AddressHeader;
-import id.kabar.notification.provider.mime.JsonHeader;
+import id.kabar.notification.provider.options.JsonHeader;
 import id.kabar.notification.provider.sendgrid.SendGridUnsubscribes;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.operators.StoredAddress;

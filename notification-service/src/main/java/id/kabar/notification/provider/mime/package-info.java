@@ -1,6 +1,4 @@
-/**
- * Reads the addresses, the parts and the vendors' options of an email that the shop has written.
- */
+/** Reads the addresses and the parts of an email that the shop has written. */
 @NullMarked
 package id.kabar.notification.provider.mime;
 

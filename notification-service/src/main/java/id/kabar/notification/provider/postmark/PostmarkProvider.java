@@ -14,7 +14,7 @@ import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.HttpEmailProvider;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.RequiredSetting;
-import id.kabar.notification.provider.mime.Tags;
+import id.kabar.notification.provider.options.Tags;
 import id.kabar.notification.settings.Mailbox;
 import java.net.URI;
 import java.net.URLEncoder;

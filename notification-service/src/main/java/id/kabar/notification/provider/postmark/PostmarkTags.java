@@ -1,6 +1,6 @@
 package id.kabar.notification.provider.postmark;
 
-import id.kabar.notification.provider.mime.Tags;
+import id.kabar.notification.provider.options.Tags;
 import id.kabar.support.mime.RawMessage;
 import java.util.function.Predicate;
 

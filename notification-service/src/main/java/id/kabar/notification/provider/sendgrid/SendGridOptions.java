@@ -1,8 +1,8 @@
 package id.kabar.notification.provider.sendgrid;
 
 import id.kabar.notification.provider.RenderWarnings;
-import id.kabar.notification.provider.mime.JsonHeader;
-import id.kabar.notification.provider.mime.Tags;
+import id.kabar.notification.provider.options.JsonHeader;
+import id.kabar.notification.provider.options.Tags;
 import id.kabar.support.mime.RawMessage;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package id.kabar.notification.provider.ses;
 
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.RenderWarnings;
-import id.kabar.notification.provider.mime.Tags;
+import id.kabar.notification.provider.options.Tags;
 import id.kabar.support.mime.RawMessage;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package id.kabar.notification.provider.mime;
+package id.kabar.notification.provider.options;
 
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.support.mime.RawMessage;
