@@ -27,7 +27,7 @@ import java.util.Set;
 public final class FailureClassifier {
 
   private static final Set<Integer> INVALID_CONTENT = Set.of(400, 415, 422);
-  static final Set<Integer> LOGIN_REPLIES = Set.of(530, 534, 535, 538);
+  public static final Set<Integer> LOGIN_REPLIES = Set.of(530, 534, 535, 538);
 
   private FailureClassifier() {}
 
@@ -35,7 +35,7 @@ public final class FailureClassifier {
     return classify(report, new Reply(report.describe()));
   }
 
-  static FailureKind classify(FailureReport report, Reply reply) {
+  public static FailureKind classify(FailureReport report, Reply reply) {
     if (report.hint() != null) {
       return report.hint();
     }
@@ -49,7 +49,7 @@ public final class FailureClassifier {
   }
 
   /** Whether the call failed before the provider saw the recipient, so no email can be at fault. */
-  static boolean concernsConnection(FailureReport report) {
+  public static boolean concernsConnection(FailureReport report) {
     return switch (report.stage()) {
       case CONNECT, TLS, LOGIN, SENDER -> true;
       case HTTP_REQUEST -> Objects.equals(report.status(), 401);
@@ -156,7 +156,7 @@ public final class FailureClassifier {
         : reply.names(Meaning.SENDING_LIMIT, Meaning.SENDERS_QUOTA) && !concernsOneEmail(reply);
   }
 
-  static boolean namesQuota(Reply reply) {
+  public static boolean namesQuota(Reply reply) {
     return reply.names(Meaning.SENDING_LIMIT, Meaning.QUOTA);
   }
 
@@ -170,7 +170,7 @@ public final class FailureClassifier {
   }
 
   /** Whether the reply leaves no doubt that other emails would be accepted. */
-  static boolean concernsOneEmail(Reply reply) {
+  public static boolean concernsOneEmail(Reply reply) {
     return reply.meaning() == Meaning.SIZE_OR_FILE
         || (reply.blames(Meaning.Blame.RECIPIENT) && !reply.meaning().isGuess());
   }
