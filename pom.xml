@@ -36,6 +36,7 @@
 		<module>tools/service-client</module>
 		<module>tools/embedded-servers</module>
 		<module>tests/test-servers</module>
+		<module>libraries/email-formats</module>
 		<module>libraries/operator-access</module>
 		<module>libraries/service-support</module>
 		<module>notification-service</module> <!-- tested longest, so it begins first -->
@@ -178,6 +179,11 @@
 			<dependency>
 				<groupId>id.kabar</groupId>
 				<artifactId>operator-access</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>id.kabar</groupId>
+				<artifactId>email-formats</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<!-- For modules that start the processes of others: Maven builds those first, and their classes are not used -->

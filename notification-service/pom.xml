@@ -44,6 +44,10 @@
 			<artifactId>service-support</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>email-formats</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-jdbc</artifactId>
 		</dependency>

@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>operator-access</artifactId>
-	<description>Operator authentication, diagnostics and address matching.</description>
+	<description>Operator authentication and diagnostics.</description>
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- each service's bill of materials includes it -->

@@ -33,7 +33,7 @@ stale() {
   is_built "$built" || return 0
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
-  modules="$1 libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers"
+  modules="$1 libraries/email-formats libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers"
   case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/local-stack" ;; esac
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
   [ "$1" != "$cli" ] || sources="$sources notification-service/src/main/resources/email" # for `email export`

@@ -1,7 +1,4 @@
-/**
- * Authenticates the operators of all services, and finds a customer's address in stored data. The
- * operators' routes are in the services.
- */
+/** Authenticates the operators of all services. The operators' routes are in the services. */
 @NullMarked
 package id.kabar.operators;
 

@@ -3,7 +3,7 @@ package id.kabar.notification.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.settings.Mailbox;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package id.kabar.notification.erasure;
 
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;

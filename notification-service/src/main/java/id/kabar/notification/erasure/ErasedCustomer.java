@@ -6,7 +6,7 @@ import static tools.jackson.databind.DeserializationFeature.USE_BIG_DECIMAL_FOR_
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.OrderService;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package id.kabar.notification.erasure;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.NotificationSettings;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Clock;

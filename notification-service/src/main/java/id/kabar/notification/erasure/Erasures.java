@@ -11,7 +11,7 @@ import id.kabar.notification.orderservice.Listing;
 import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.PayloadPages;
 import id.kabar.notification.store.QueueStatements;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import id.kabar.support.digest.Sha256;
 import java.util.Arrays;

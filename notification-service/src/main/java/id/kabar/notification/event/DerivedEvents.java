@@ -1,6 +1,6 @@
 package id.kabar.notification.event;
 
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.QueueStatements;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,6 +1,6 @@
 package id.kabar.notification.operator;
 
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;

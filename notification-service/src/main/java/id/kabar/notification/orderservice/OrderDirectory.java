@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

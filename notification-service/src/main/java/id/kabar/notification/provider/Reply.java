@@ -1,6 +1,6 @@
 package id.kabar.notification.provider;
 
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.regex.Pattern;

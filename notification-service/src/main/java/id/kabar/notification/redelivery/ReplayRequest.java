@@ -1,6 +1,6 @@
 package id.kabar.notification.redelivery;
 
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

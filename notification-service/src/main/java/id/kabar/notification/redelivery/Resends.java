@@ -15,7 +15,7 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.redelivery.RedeliveryPolicy.Decision;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.StoredEmail;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;

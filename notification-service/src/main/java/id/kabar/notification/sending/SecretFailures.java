@@ -9,7 +9,7 @@ import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.sending.failure.Diagnosis;
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

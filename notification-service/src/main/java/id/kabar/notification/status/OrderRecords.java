@@ -6,7 +6,7 @@ import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

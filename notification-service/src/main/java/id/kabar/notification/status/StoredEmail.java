@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderEvent;
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;

@@ -3,7 +3,7 @@ package id.kabar.notification.support;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.Mailbox;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import java.net.IDN;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.orderservice.ErasedPayload;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -17,7 +17,7 @@ import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.TestPostgres;
 import java.time.Duration;

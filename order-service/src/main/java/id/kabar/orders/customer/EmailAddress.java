@@ -2,9 +2,9 @@ package id.kabar.orders.customer;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import id.kabar.operators.StoredAddress;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.TypedText;
+import id.kabar.support.addresses.StoredAddress;
 import java.net.IDN;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;

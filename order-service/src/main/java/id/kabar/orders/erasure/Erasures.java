@@ -2,7 +2,6 @@ package id.kabar.orders.erasure;
 
 import static java.util.function.Predicate.not;
 
-import id.kabar.operators.StoredAddress;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.customer.PersonalFields;
@@ -10,6 +9,7 @@ import id.kabar.orders.erasure.FormerAddresses.Kept;
 import id.kabar.orders.recovery.ChangeType;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.rejection.RejectedReports;
+import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.LongRunningDataSource;
 import id.kabar.support.database.SessionTimeouts;
 import id.kabar.support.database.TransactionHeartbeat;

@@ -1,10 +1,10 @@
 package id.kabar.orders.erasure;
 
-import id.kabar.operators.StoredAddress;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.OrderIdentity;
+import id.kabar.support.addresses.StoredAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -3,9 +3,9 @@ package id.kabar.orders.erasure;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.operators.StoredAddress;
 import id.kabar.orders.attachment.AttachmentSql;
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.mime.RawMessage;
 import java.nio.charset.Charset;
 import java.util.Arrays;

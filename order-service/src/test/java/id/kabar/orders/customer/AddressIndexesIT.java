@@ -2,7 +2,7 @@ package id.kabar.orders.customer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import java.sql.Connection;

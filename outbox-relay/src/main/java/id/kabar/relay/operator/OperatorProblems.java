@@ -1,6 +1,6 @@
 package id.kabar.relay.operator;
 
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import id.kabar.support.database.PoolTimeouts;
 import java.net.URI;
 import java.sql.SQLException;

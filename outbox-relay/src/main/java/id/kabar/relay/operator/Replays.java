@@ -1,6 +1,6 @@
 package id.kabar.relay.operator;
 
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;

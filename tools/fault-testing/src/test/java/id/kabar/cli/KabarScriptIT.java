@@ -207,7 +207,8 @@ class KabarScriptIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"libraries/operator-access", "libraries/service-support"})
+  @ValueSource(
+      strings = {"libraries/email-formats", "libraries/operator-access", "libraries/service-support"})
   void changedLibraryCausesARebuild(String library) throws Exception {
     assertThat(CHECKOUT.resolve(library, "src/main")).isDirectory();
     Path checkout = checkout("pulled");

@@ -5,7 +5,7 @@ import id.kabar.notification.provider.mime.AddressHeader;
 import id.kabar.notification.provider.options.JsonHeader;
 import id.kabar.notification.provider.sendgrid.SendGridUnsubscribes;
 import id.kabar.notification.settings.Mailbox;
-import id.kabar.operators.StoredAddress;
+import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.mime.RawMessage;
 import java.time.Instant;
 import java.time.ZoneOffset;

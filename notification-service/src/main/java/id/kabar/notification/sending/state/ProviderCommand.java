@@ -1,6 +1,6 @@
 package id.kabar.notification.sending.state;
 
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.time.Instant;
 
 /** An audited pause, resume or force. */

@@ -2,7 +2,7 @@ package id.kabar.notification.sending.state;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

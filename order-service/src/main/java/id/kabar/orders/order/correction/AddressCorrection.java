@@ -1,6 +1,6 @@
 package id.kabar.orders.order.correction;
 
-import id.kabar.operators.Reasons;
+import id.kabar.support.addresses.Reasons;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;

@@ -3,7 +3,6 @@ package id.kabar.orders.shopoutbox.erasure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.operators.StoredAddress;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.JsonBodies;
 import id.kabar.orders.api.JsonScan;
@@ -14,6 +13,7 @@ import id.kabar.orders.email.MimeMessage;
 import id.kabar.orders.email.MimeReader;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Payload;
+import id.kabar.support.addresses.StoredAddress;
 import java.io.ByteArrayInputStream;
 import java.util.Comparator;
 import java.util.HashMap;

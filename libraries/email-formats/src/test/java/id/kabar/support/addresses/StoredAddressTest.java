@@ -1,4 +1,4 @@
-package id.kabar.operators;
+package id.kabar.support.addresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package id.kabar.operators;
+package id.kabar.support.addresses;
 
 import java.text.Normalizer;
 import java.text.Normalizer.Form;

@@ -1,4 +1,4 @@
-package id.kabar.operators;
+package id.kabar.support.addresses;
 
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

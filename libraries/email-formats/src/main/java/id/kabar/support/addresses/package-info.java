@@ -1,0 +1,5 @@
+/** Finds a customer's address in stored data, and masks addresses in free text. */
+@NullMarked
+package id.kabar.support.addresses;
+
+import org.jspecify.annotations.NullMarked;
