@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>test-servers</artifactId>
-	<description>PostgreSQL and Kafka for tests: containers if Docker is available, otherwise local processes.</description>
+	<description>Servers for tests: scripted providers, and PostgreSQL and Kafka in containers or as local processes.</description>
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- no image has it -->
@@ -52,6 +52,16 @@
 		<dependency>
 			<groupId>org.seleniumhq.selenium</groupId>
 			<artifactId>selenium-chrome-driver</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.wiremock</groupId>
+			<artifactId>wiremock-standalone</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-restclient</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>

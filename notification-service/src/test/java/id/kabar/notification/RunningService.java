@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.orderservice.LongTimeoutClient;
-import id.kabar.notification.provider.FakeProvider;
 import id.kabar.notification.sending.SendLoop;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.FakeProvider;
 import id.kabar.testservers.KafkaBroker;
 import id.kabar.testservers.NotificationsDatabase;
 import id.kabar.testservers.TestKafka;

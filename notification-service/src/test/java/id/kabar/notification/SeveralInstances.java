@@ -1,9 +1,9 @@
 package id.kabar.notification;
 
 import com.zaxxer.hikari.HikariDataSource;
-import id.kabar.notification.provider.FakeProvider;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.Database;
+import id.kabar.testservers.FakeProvider;
 import id.kabar.testservers.TestKafka;
 import id.kabar.testservers.TestPostgres;
 import java.net.URI;

@@ -18,7 +18,6 @@ import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.sendgrid.SendGridUnsubscribes;
 import id.kabar.notification.settings.GivenSettings;
@@ -73,13 +72,13 @@ class MimeMessagesTest {
 
   @Test
   void blindCopyGetsOnlyTheEventId() {
-    assertThat(GivenMime.text(sent(WRITTEN)))
+    assertThat(GivenMessage.text(sent(WRITTEN)))
         .isEqualTo(WRITTEN + "X-Kabar-Event-Id: " + id + "\n\nHalo\n");
   }
 
   @Test
   void missingHeadersComeFromTheEventAndTheSettings() {
-    assertThat(GivenMime.text(sent("Subject: a\n")))
+    assertThat(GivenMessage.text(sent("Subject: a\n")))
         .contains(
             "From: Toko <shop@toko.example>\n",
             "Date: Tue, 1 Dec 2026 10:00:00 +0000\n",
@@ -184,7 +183,7 @@ class MimeMessagesTest {
       })
   void noHeaderAddsASenderARecipientOrAKey(String header) {
     assertThat(
-            GivenMime.text(
+            GivenMessage.text(
                 sent(WRITTEN + "Reply-To: a@example.com\n" + header + "\n")
                     .without("X-Original-From")))
         .doesNotContain("other");
@@ -211,7 +210,7 @@ class MimeMessagesTest {
   void correctedAddressIsTheOnlyOneShown(String requested) {
     stored(WRITTEN + requested);
 
-    assertThat(GivenMime.text(compose(event, SenderForm.OWN).message()))
+    assertThat(GivenMessage.text(compose(event, SenderForm.OWN).message()))
         .contains("\nTo: ani@example.com\n", "<1@app>")
         .doesNotContain("budi", "citra", "dewi");
   }
@@ -281,7 +280,7 @@ class MimeMessagesTest {
 
   private void stored(String headers) {
     when(downloads.message(any(), any()))
-        .thenReturn(Optional.of(new Message.Mime(GivenMime.message(headers + "\nHalo"))));
+        .thenReturn(Optional.of(new Message.Mime(GivenMessage.of(headers + "\nHalo"))));
   }
 
   private RawEmail compose(Envelope envelope, SenderForm sender) {

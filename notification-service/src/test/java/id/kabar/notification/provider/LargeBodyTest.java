@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import id.kabar.notification.sending.failure.FailureClassifier;
+import id.kabar.testservers.ProviderContext;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

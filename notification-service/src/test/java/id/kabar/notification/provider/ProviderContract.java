@@ -18,6 +18,7 @@ import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.sun.management.ThreadMXBean;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.sending.failure.FailureClassifier;
+import id.kabar.testservers.ProviderContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -13,6 +13,7 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.attachment.Download;
 import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.GivenMessage;
 import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.UnreadableRecord;
@@ -33,7 +34,6 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
-import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
@@ -220,7 +220,8 @@ class EmailSenderTest {
     when(composer.compose(any(), any()))
         .thenReturn(
             Optional.of(
-                GivenMime.email("Content-Type: application/pkcs7-mime; name=smime.p7m\n\nAA")));
+                GivenMessage.email(
+                    "Content-Type: application/pkcs7-mime; name=smime.p7m\n\nAA", false)));
 
     assertThat(((Failed) send(withAttachments)).attempt().detail())
         .contains("encrypted", "email.provider=smtp");

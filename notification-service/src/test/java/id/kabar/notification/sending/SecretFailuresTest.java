@@ -3,10 +3,10 @@ package id.kabar.notification.sending;
 import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.content.GivenMessage;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureReport;
-import id.kabar.notification.provider.GivenMime;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.FailureClassifier;
@@ -47,7 +47,7 @@ class SecretFailuresTest {
 
   @Test
   void masksTheDecodedWordsOfAMimeMessage() {
-    var email = GivenMime.email("Content-Transfer-Encoding: base64\n\nc2VzYW1l", true, false);
+    var email = GivenMessage.email("Content-Transfer-Encoding: base64\n\nc2VzYW1l", true);
 
     assertThat(
             SecretFailures.withoutContent(

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.SeveralInstances;
-import id.kabar.notification.provider.smtp.ScriptedSmtp;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.ScriptedSmtp;
 import id.kabar.testservers.TestKafka;
 import java.net.URI;
 import java.util.List;

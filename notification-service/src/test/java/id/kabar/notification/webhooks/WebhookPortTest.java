@@ -3,9 +3,9 @@ package id.kabar.notification.webhooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.servers.Ports;
-import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.ReportReader;
 import id.kabar.notification.settings.GivenSettings;
+import id.kabar.testservers.ProviderContext;
 import java.net.InetAddress;
 import java.util.List;
 import org.apache.catalina.connector.Connector;

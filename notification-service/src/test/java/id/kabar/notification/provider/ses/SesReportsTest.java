@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import id.kabar.notification.provider.DeliveryReport;
-import id.kabar.notification.provider.ProviderContext;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.WebhookNotAuthentic;
 import id.kabar.notification.provider.WebhookRequest;
+import id.kabar.testservers.ProviderContext;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
 import java.time.Instant;

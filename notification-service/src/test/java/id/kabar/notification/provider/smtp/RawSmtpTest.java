@@ -8,6 +8,7 @@ import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.RawEmailProvider;
 import id.kabar.support.mime.RawMessage;
+import id.kabar.testservers.ScriptedSmtp;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;

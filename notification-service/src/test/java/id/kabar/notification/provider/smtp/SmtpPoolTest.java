@@ -9,6 +9,7 @@ import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
+import id.kabar.testservers.ScriptedSmtp;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

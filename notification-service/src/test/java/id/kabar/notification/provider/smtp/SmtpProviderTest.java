@@ -23,6 +23,7 @@ import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.failure.FailureClassifier;
+import id.kabar.testservers.ScriptedSmtp;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
+import id.kabar.testservers.ScriptedSmtp;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

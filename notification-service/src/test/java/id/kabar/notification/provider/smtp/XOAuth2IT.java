@@ -14,6 +14,7 @@ import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.DovecotSasl;
 import id.kabar.testservers.OidcIssuer;
 import id.kabar.testservers.Postfix;
+import id.kabar.testservers.ScriptedSmtp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

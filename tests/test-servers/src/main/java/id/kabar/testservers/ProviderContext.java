@@ -1,4 +1,4 @@
-package id.kabar.notification.provider;
+package id.kabar.testservers;
 
 import java.time.Clock;
 import java.time.Duration;

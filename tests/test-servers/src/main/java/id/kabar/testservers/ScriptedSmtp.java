@@ -1,4 +1,4 @@
-package id.kabar.notification.provider.smtp;
+package id.kabar.testservers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -71,17 +71,17 @@ public final class ScriptedSmtp implements AutoCloseable {
   }
 
   /** Scripts a reply for connections that have already carried this many emails. */
-  void afterEmailsPerSession(int emails, String command, String reply) {
+  public void afterEmailsPerSession(int emails, String command, String reply) {
     sessionLimit = emails;
     repliesAtSessionLimit.put(command, reply);
   }
 
-  int openConnections() {
+  public int openConnections() {
     return open.get();
   }
 
   /** Every line received, commands and content. */
-  List<String> lines() {
+  public List<String> lines() {
     return List.copyOf(transcript);
   }
 

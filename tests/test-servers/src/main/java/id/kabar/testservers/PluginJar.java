@@ -1,4 +1,4 @@
-package id.kabar.notification.provider.plugin;
+package id.kabar.testservers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.spi.ToolProvider;
 
 /** Builds a plugin with javac and jar, as docs/guides/custom-provider.md describes. */
-final class PluginJar {
+public final class PluginJar {
 
   private PluginJar() {}
 
-  static void build(Path source, Path folder) {
+  public static void build(Path source, Path folder) {
     String classes = folder.resolve("classes").toString();
     run(
         "javac",

@@ -1,4 +1,4 @@
-package id.kabar.notification.provider;
+package id.kabar.testservers;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
