@@ -1,5 +1,7 @@
 package id.kabar.notification.event;
 
+import id.kabar.notification.provider.conversion.SenderForm;
+
 /**
  * What earlier attempts have decided about an email's request. A request that is repeated under an
  * idempotency key must be identical.

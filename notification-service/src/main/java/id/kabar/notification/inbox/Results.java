@@ -2,7 +2,7 @@ package id.kabar.notification.inbox;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.notification.event.Rows;
-import id.kabar.notification.event.SenderForm;
+import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;

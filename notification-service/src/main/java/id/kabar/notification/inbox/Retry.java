@@ -1,6 +1,6 @@
 package id.kabar.notification.inbox;
 
-import id.kabar.notification.event.SenderForm;
+import id.kabar.notification.provider.conversion.SenderForm;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

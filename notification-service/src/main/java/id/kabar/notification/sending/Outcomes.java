@@ -2,8 +2,6 @@ package id.kabar.notification.sending;
 
 import id.kabar.notification.attachment.Download;
 import id.kabar.notification.content.RenderFailed;
-import id.kabar.notification.content.mime.NotConvertible;
-import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.inbox.ClaimedEmail;
@@ -15,6 +13,8 @@ import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.orderservice.AddressInDoubt;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.provider.RenderWarnings;
+import id.kabar.notification.provider.conversion.NotConvertible;
+import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.RepeatPolicy;
 import id.kabar.notification.sending.failure.RetryPolicy;

@@ -1,8 +1,8 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.provider.Outgoing;
+import id.kabar.notification.provider.conversion.SenderForm;
 import org.jspecify.annotations.Nullable;
 
 /** An email that is ready for its call, or the outcome that takes the place of the call. */

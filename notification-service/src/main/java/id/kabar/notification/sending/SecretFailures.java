@@ -1,6 +1,5 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.content.mime.NotConvertible;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.Email;
@@ -8,6 +7,7 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.RenderWarnings;
+import id.kabar.notification.provider.conversion.NotConvertible;
 import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.support.addresses.Reasons;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package id.kabar.notification.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.provider.conversion.MimeConverter;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.support.mime.RawMessage;
 

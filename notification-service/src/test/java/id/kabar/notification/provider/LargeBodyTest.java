@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.ProviderContext;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -17,7 +17,6 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.sun.management.ThreadMXBean;
 import id.kabar.localstack.servers.Ports;
-import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.ProviderContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package id.kabar.notification.content.templates;
 
-import id.kabar.notification.content.mime.MimeConverter;
+import id.kabar.notification.provider.conversion.MimeConverter;
 import java.util.Map;
 
 /**

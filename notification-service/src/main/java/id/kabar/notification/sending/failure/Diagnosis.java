@@ -1,6 +1,7 @@
 package id.kabar.notification.sending.failure;
 
 import id.kabar.notification.inbox.FailedCall.Sharing;
+import id.kabar.notification.provider.FailureClassifier;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Meaning;

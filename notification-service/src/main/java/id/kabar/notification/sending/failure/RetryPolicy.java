@@ -1,6 +1,5 @@
 package id.kabar.notification.sending.failure;
 
-import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.inbox.ClaimedEmail;
@@ -14,6 +13,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.Meaning;
 import id.kabar.notification.provider.Reply;
 import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;

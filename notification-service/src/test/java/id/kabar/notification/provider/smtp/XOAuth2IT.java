@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.provider.EmailProvider;
+import id.kabar.notification.provider.FailureClassifier;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
-import id.kabar.notification.sending.failure.FailureClassifier;
 import id.kabar.testservers.DovecotSasl;
 import id.kabar.testservers.OidcIssuer;
 import id.kabar.testservers.Postfix;

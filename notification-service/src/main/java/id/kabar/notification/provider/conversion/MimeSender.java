@@ -1,6 +1,5 @@
-package id.kabar.notification.content.mime;
+package id.kabar.notification.provider.conversion;
 
-import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.AddressHeader;
 import id.kabar.notification.settings.Mailbox;

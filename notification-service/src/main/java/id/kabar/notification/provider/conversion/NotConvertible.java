@@ -1,4 +1,4 @@
-package id.kabar.notification.content.mime;
+package id.kabar.notification.provider.conversion;
 
 /** A MIME message that cannot be expressed as bodies and files. The text never quotes it. */
 public final class NotConvertible extends RuntimeException {

@@ -1,10 +1,7 @@
-package id.kabar.notification.sending.failure;
+package id.kabar.notification.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.provider.FailureKind;
-import id.kabar.notification.provider.FailureReport;
-import id.kabar.notification.provider.Stage;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package id.kabar.notification.content.mime;
+package id.kabar.notification.provider.conversion;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package id.kabar.notification.content.mime;
+package id.kabar.notification.provider.conversion;
 
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.mime.AddressHeader;

@@ -1,4 +1,4 @@
-package id.kabar.notification.content.mime;
+package id.kabar.notification.provider.conversion;
 
 import static id.kabar.notification.provider.GivenMime.multipart;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import id.kabar.notification.event.SenderForm;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.GivenMime;

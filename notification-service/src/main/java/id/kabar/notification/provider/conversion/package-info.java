@@ -3,6 +3,6 @@
  * providers that do not take MIME.
  */
 @NullMarked
-package id.kabar.notification.content.mime;
+package id.kabar.notification.provider.conversion;
 
 import org.jspecify.annotations.NullMarked;

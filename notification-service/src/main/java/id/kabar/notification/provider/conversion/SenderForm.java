@@ -1,4 +1,4 @@
-package id.kabar.notification.event;
+package id.kabar.notification.provider.conversion;
 
 /**
  * How much of a message's own sender a request has. Each rejection of the sender leads to a later

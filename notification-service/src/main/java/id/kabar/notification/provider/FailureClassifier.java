@@ -1,4 +1,4 @@
-package id.kabar.notification.sending.failure;
+package id.kabar.notification.provider;
 
 import static id.kabar.notification.provider.FailureKind.ACCOUNT;
 import static id.kabar.notification.provider.FailureKind.DEFERRED;
@@ -11,11 +11,6 @@ import static id.kabar.notification.provider.FailureKind.REJECTED;
 import static id.kabar.notification.provider.FailureKind.UNAVAILABLE;
 import static id.kabar.notification.provider.FailureKind.UNKNOWN;
 
-import id.kabar.notification.provider.FailureKind;
-import id.kabar.notification.provider.FailureReport;
-import id.kabar.notification.provider.Meaning;
-import id.kabar.notification.provider.Reply;
-import id.kabar.notification.provider.Stage;
 import java.util.Objects;
 import java.util.Set;
 
