@@ -37,6 +37,7 @@
 		<module>tools/embedded-servers</module>
 		<module>tests/test-servers</module>
 		<module>libraries/email-formats</module>
+		<module>libraries/email-providers</module>
 		<module>libraries/operator-access</module>
 		<module>libraries/service-support</module>
 		<module>notification-service</module> <!-- tested longest, so it begins first -->
@@ -184,6 +185,11 @@
 			<dependency>
 				<groupId>id.kabar</groupId>
 				<artifactId>email-formats</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>id.kabar</groupId>
+				<artifactId>email-providers</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<!-- For modules that start the processes of others: Maven builds those first, and their classes are not used -->

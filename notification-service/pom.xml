@@ -48,6 +48,10 @@
 			<artifactId>email-formats</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>email-providers</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-jdbc</artifactId>
 		</dependency>
@@ -77,23 +81,6 @@
 			<artifactId>spring-boot-starter-restclient</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-oauth2-client</artifactId>
-		</dependency>
-		<dependency>
-			<!-- A call on a virtual thread takes half the processor time of one by the JDK's client -->
-			<groupId>org.apache.httpcomponents.client5</groupId>
-			<artifactId>httpclient5</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-starter-mail</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>org.eclipse.angus</groupId>
-			<artifactId>angus-mail</artifactId>
-		</dependency>
-		<dependency>
 			<groupId>io.github.resilience4j</groupId>
 			<artifactId>resilience4j-spring-boot4</artifactId>
 		</dependency>
@@ -104,61 +91,6 @@
 		<dependency>
 			<groupId>org.jsoup</groupId>
 			<artifactId>jsoup</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>com.standardwebhooks</groupId>
-			<artifactId>standardwebhooks</artifactId>
-		</dependency>
-		<dependency>
-			<!-- The credential chain and the request signer only: the SDK's SES client would repeat requests -->
-			<groupId>software.amazon.awssdk</groupId>
-			<artifactId>auth</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>software.amazon.awssdk</groupId>
-			<artifactId>http-auth-aws</artifactId>
-		</dependency>
-		<dependency>
-			<!-- The credential chain needs it to assume a role, for example that of a Kubernetes service account -->
-			<groupId>software.amazon.awssdk</groupId>
-			<artifactId>sts</artifactId>
-			<scope>runtime</scope>
-			<exclusions>
-				<exclusion>
-					<groupId>software.amazon.awssdk</groupId>
-					<artifactId>netty-nio-client</artifactId>
-				</exclusion>
-				<exclusion>
-					<groupId>software.amazon.awssdk</groupId>
-					<artifactId>apache5-client</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>software.amazon.awssdk</groupId>
-			<artifactId>url-connection-client</artifactId>
-			<scope>runtime</scope>
-		</dependency>
-		<dependency>
-			<!-- The vendors' libraries are the reference for request shapes and signatures -->
-			<groupId>software.amazon.awssdk</groupId>
-			<artifactId>sesv2</artifactId>
-			<scope>test</scope>
-			<exclusions>
-				<exclusion>
-					<groupId>software.amazon.awssdk</groupId>
-					<artifactId>netty-nio-client</artifactId>
-				</exclusion>
-				<exclusion>
-					<groupId>software.amazon.awssdk</groupId>
-					<artifactId>apache5-client</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>com.postmarkapp</groupId>
-			<artifactId>postmark</artifactId>
-			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>com.slack.api</groupId>
@@ -173,31 +105,8 @@
 			</exclusions>
 		</dependency>
 		<dependency>
-			<groupId>com.sendgrid</groupId>
-			<artifactId>sendgrid-java</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<!-- sendgrid-java needs it to verify signatures, but does not declare it -->
-			<groupId>org.bouncycastle</groupId>
-			<artifactId>bcprov-jdk18on</artifactId>
-			<version>${bcprov.version}</version>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.squareup.okhttp3</groupId>
-			<artifactId>okhttp-tls</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.wiremock</groupId>
 			<artifactId>wiremock-standalone</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.icegreen</groupId>
-			<artifactId>greenmail</artifactId>
-			<version>${greenmail.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -35,6 +35,7 @@ stale() {
   [ -f "$marker" ] || marker=$built
   modules="$1 libraries/email-formats libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers"
   case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/local-stack" ;; esac
+  [ "$1" != notification-service ] || modules="$modules libraries/email-providers"
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
   [ "$1" != "$cli" ] || sources="$sources notification-service/src/main/resources/email" # for `email export`
   # shellcheck disable=SC2086 # a list of words

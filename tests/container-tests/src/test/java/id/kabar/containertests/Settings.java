@@ -109,7 +109,13 @@ record Settings(String service, EnumerablePropertySource<?> defaults) {
 
   /** Of the service as it was compiled last. */
   private Stream<JsonNode> describedByItself() {
-    Path file = Checkout.ROOT.resolve(service).resolve("target/classes").resolve(METADATA);
+    return service.equals("notification-service")
+        ? Stream.concat(describedBy(service), describedBy("libraries/email-providers"))
+        : describedBy(service);
+  }
+
+  private static Stream<JsonNode> describedBy(String module) {
+    Path file = Checkout.ROOT.resolve(module).resolve("target/classes").resolve(METADATA);
     if (!Files.exists(file)) {
       throw new AssertionError(
           "%s is missing: compile the services first, ./mvnw compile".formatted(file));

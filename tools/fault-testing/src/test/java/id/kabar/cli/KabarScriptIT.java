@@ -208,7 +208,11 @@ class KabarScriptIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"libraries/email-formats", "libraries/operator-access", "libraries/service-support"})
+      strings = {
+        "libraries/email-formats",
+        "libraries/operator-access",
+        "libraries/service-support"
+      })
   void changedLibraryCausesARebuild(String library) throws Exception {
     assertThat(CHECKOUT.resolve(library, "src/main")).isDirectory();
     Path checkout = checkout("pulled");
@@ -218,6 +222,26 @@ class KabarScriptIT {
     Files.createDirectories(checkout.resolve(library, "src/main"));
 
     assertThat(run(checkout, Map.of("KABAR_BUILD", ""), "./kabar where").output()).contains(BUILD);
+  }
+
+  @Test
+  void changedProviderRebuildsOnlyItsService() throws Exception {
+    Path checkout = checkout("pulled");
+    for (String part :
+        List.of(
+            "tools/fault-testing",
+            "email-stub",
+            "order-service",
+            "outbox-relay",
+            "notification-service")) {
+      Path target = Files.createDirectories(checkout.resolve(part).resolve("target"));
+      Files.setLastModifiedTime(
+          emptyJar(target.resolve(Path.of(part).getFileName() + ".jar")), FileTime.fromMillis(0));
+    }
+    Files.createDirectories(checkout.resolve("libraries/email-providers/src/main"));
+
+    assertThat(run(checkout, Map.of("KABAR_BUILD", ""), "./kabar up").output())
+        .contains("Building notification-service;");
   }
 
   @Test

@@ -36,6 +36,9 @@ final class SettingsPage {
     for (String module : SHARED_MODULES) {
       settings.addAll(SettingsRecords.of(root.resolve("libraries").resolve(module)));
     }
+    if (service.equals("notification-service")) {
+      settings.addAll(SettingsRecords.of(root.resolve("libraries/email-providers")));
+    }
     Path resources = root.resolve(service).resolve("src/main/resources");
     PropertiesLoaderUtils.loadProperties(
             new FileSystemResource(resources.resolve("META-INF/kabar/setting-aliases.properties")))

@@ -37,7 +37,7 @@ class MailgunExampleTest extends ProviderContract {
   @Override
   protected List<String> settings() {
     if (!Files.exists(plugins.resolve("plugin.jar"))) {
-      PluginJar.build(Path.of("../docs/examples/mailgun/MailgunProvider.java"), plugins);
+      PluginJar.build(Path.of("../../docs/examples/mailgun/MailgunProvider.java"), plugins);
     }
     return List.of(
         "email.plugins.directory=" + plugins,
