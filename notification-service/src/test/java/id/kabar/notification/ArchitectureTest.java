@@ -4,10 +4,16 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.stream.Stream;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -16,9 +22,31 @@ import org.springframework.web.bind.annotation.RestController;
     importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
+  /** In every package, among its own classes and the subtree of each subpackage. */
   @ArchTest
-  static final ArchRule packagesHaveNoCycles =
-      slices().matching("id.kabar.notification.(*)..").should().beFreeOfCycles();
+  static void packagesHaveNoCyclesAtAnyDepth(JavaClasses classes) {
+    JavaPackage root = classes.getPackage("id.kabar.notification");
+    Stream.concat(Stream.of(root), root.getSubpackagesInTree().stream())
+        .filter(parent -> !parent.getSubpackages().isEmpty())
+        .map(parent -> slices().assignedFrom(new PartsOf(parent.getName())))
+        .forEach(parts -> parts.should().beFreeOfCycles().check(classes));
+  }
+
+  private record PartsOf(String parent) implements SliceAssignment {
+
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      String name = type.getPackageName() + ".";
+      return name.startsWith(parent + ".")
+          ? SliceIdentifier.of(parent, name.substring(parent.length() + 1).split("\\.", -1)[0])
+          : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "the parts of " + parent;
+    }
+  }
 
   /** Without cycles, this also fixes the order of deadletter, status, redelivery and support. */
   @ArchTest
@@ -42,6 +70,8 @@ class ArchitectureTest {
               "id.kabar.notification.alerts",
               "id.kabar.notification.oauth",
               "id.kabar.notification.orderservice")
+          .or()
+          .resideInAPackage("id.kabar.notification.provider.conversion")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.springframework.web.client..", "java.net.http..");

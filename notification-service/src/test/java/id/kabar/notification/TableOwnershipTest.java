@@ -49,7 +49,7 @@ class TableOwnershipTest {
       try (Stream<Path> files = Files.walk(root)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           if (pattern.matcher(Files.readString(file)).find()) {
-            found.add(root.relativize(file).getName(0).toString());
+            found.add(root.relativize(file.getParent()).toString());
           }
         }
       }
