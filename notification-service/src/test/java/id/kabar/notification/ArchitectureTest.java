@@ -53,7 +53,7 @@ class ArchitectureTest {
   static final ArchRule rulesKnowNeitherHttpNorWording =
       noClasses()
           .that()
-          .resideInAnyPackage("..notification.status", "..notification.redelivery")
+          .resideInAnyPackage("..notification.status", "..notification.recovery.redelivery")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

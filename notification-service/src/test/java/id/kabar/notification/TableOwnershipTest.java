@@ -32,10 +32,10 @@ class TableOwnershipTest {
           # They are also the only writers of a dead letter's state.
           update dead_letter( \\w+)? set((?!where)[^\"])*\\bstate\\b;
           claim_emails;                              inbox
-          insert into inbox;                         inbox redelivery
-          (update|delete from) inbox;                erasure inbox redelivery
+          insert into inbox;                         inbox recovery/redelivery
+          (update|delete from) inbox;                erasure inbox recovery/redelivery
           (insert into|delete from) attempt;         deadletter inbox
-          update processed_event;                    erasure inbox redelivery restore
+          update processed_event;                    erasure inbox recovery/redelivery restore
           update dead_letter;                        deadletter erasure maintenance
           delete from (processed_event|dead_letter); maintenance
           (update|delete from) dead_letter_audit;    erasure

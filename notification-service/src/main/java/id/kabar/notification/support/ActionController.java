@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderService;
-import id.kabar.notification.redelivery.Arrivals;
-import id.kabar.notification.redelivery.Redeliveries;
-import id.kabar.notification.redelivery.RedeliveryRequest;
+import id.kabar.notification.recovery.redelivery.Arrivals;
+import id.kabar.notification.recovery.redelivery.Redeliveries;
+import id.kabar.notification.recovery.redelivery.RedeliveryRequest;
 import id.kabar.notification.status.HistoryQueries;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;

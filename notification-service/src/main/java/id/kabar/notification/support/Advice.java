@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.deadletter.DeadLetter;
-import id.kabar.notification.redelivery.Obstacle;
-import id.kabar.notification.redelivery.RedeliveryPolicy;
+import id.kabar.notification.recovery.redelivery.Obstacle;
+import id.kabar.notification.recovery.redelivery.RedeliveryPolicy;
 import id.kabar.notification.status.Delay;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.Situation;

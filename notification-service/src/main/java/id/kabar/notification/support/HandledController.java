@@ -9,7 +9,7 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
-import id.kabar.notification.redelivery.HandledEmails;
+import id.kabar.notification.recovery.redelivery.HandledEmails;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Duration;

@@ -19,7 +19,7 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.redelivery.Obstacle;
+import id.kabar.notification.recovery.redelivery.Obstacle;
 import id.kabar.notification.status.HistoryQueries;
 import java.util.Base64;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.RunningService;
 import id.kabar.notification.SeveralInstances;
-import id.kabar.notification.reconciliation.OverdueEvents;
+import id.kabar.notification.recovery.reconciliation.OverdueEvents;
 import id.kabar.notification.store.GivenRefusals;
 import id.kabar.notification.store.Overdue;
 import id.kabar.operators.diagnostics.Finding;

@@ -17,7 +17,7 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.ShopOutbox;
-import id.kabar.notification.reconciliation.OverdueEvents;
+import id.kabar.notification.recovery.reconciliation.OverdueEvents;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.state.ManualControl;

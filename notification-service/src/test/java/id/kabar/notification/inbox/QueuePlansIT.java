@@ -136,7 +136,7 @@ class QueuePlansIT {
     Runnable searches =
         () -> {
           store.inbox.pending();
-          store.statements.update(statement("reconciliation/note-attention"), rules);
+          store.statements.update(statement("recovery/reconciliation/note-attention"), rules);
         };
     planOnEmptyTables(counts);
     planOnEmptyTables(searches);

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.conversion.SenderForm;
-import id.kabar.notification.redelivery.GivenReplays;
+import id.kabar.notification.recovery.redelivery.GivenReplays;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;

@@ -172,7 +172,7 @@ class EmailStatusIT {
     assertThat(rows())
         .extracting(Row::status)
         .containsAll(namesOf(StoredEmail.Status.class))
-        .containsAll(namesOf(Class.forName("id.kabar.notification.reconciliation.EventStatus")));
+        .containsAll(namesOf(Class.forName("id.kabar.notification.recovery.reconciliation.EventStatus")));
   }
 
   /** Outcomes have no enum, so this reads the shop's reference and the function's literals. */
@@ -289,7 +289,7 @@ class EmailStatusIT {
 
   private String outcome() throws IOException {
     store.statements.update(
-        new ClassPathResource("id/kabar/notification/reconciliation/note-attention.sql")
+        new ClassPathResource("id/kabar/notification/recovery/reconciliation/note-attention.sql")
             .getContentAsString(UTF_8),
         store.component(DeadLetterRules.class).parameters());
     return text(

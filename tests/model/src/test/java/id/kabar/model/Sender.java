@@ -9,7 +9,7 @@ import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.maintenance.Pruning;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
-import id.kabar.notification.reconciliation.GivenReconciliation;
+import id.kabar.notification.recovery.reconciliation.GivenReconciliation;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.GivenSending;

@@ -8,7 +8,7 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.deadletter.DeadLetters;
 import id.kabar.notification.deadletter.Refusal;
 import id.kabar.notification.operator.Problems;
-import id.kabar.notification.redelivery.Replays;
+import id.kabar.notification.recovery.redelivery.Replays;
 import id.kabar.notification.store.Cause;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,7 +1,0 @@
-package id.kabar.notification.reconciliation;
-
-import java.time.Instant;
-import java.util.UUID;
-
-/** An event that should cause an email. */
-record ExpectedEvent(UUID eventId, UUID orderId, String type, Instant occurredAt) {}

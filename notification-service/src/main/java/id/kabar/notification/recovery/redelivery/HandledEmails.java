@@ -1,0 +1,35 @@
+package id.kabar.notification.recovery.redelivery;
+
+import id.kabar.notification.deadletter.DeadLetters;
+import id.kabar.notification.status.EmailFacts;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/** The discard that support may do: of an email that the provider has rejected or bounced. */
+@Component
+public class HandledEmails {
+
+  private final LockedEmails locked;
+  private final DeadLetters deadLetters;
+
+  HandledEmails(LockedEmails locked, DeadLetters deadLetters) {
+    this.locked = locked;
+    this.deadLetters = deadLetters;
+  }
+
+  public void mark(UUID order, UUID emailId, String operator, String reason) {
+    locked.withoutEvents(
+        order,
+        emailId,
+        emails -> {
+          EmailFacts email = LockedEmails.find(emails, emailId);
+          if (email.canBeHandled()) {
+            long id = email.openDeadLetter().orElseThrow().id();
+            deadLetters.discard(List.of(id), operator, reason, null);
+          } else if (email.discardedRejection().isEmpty()) { // otherwise a colleague was faster
+            throw new RedeliveryRejected(Obstacle.NOT_REJECTED, email);
+          }
+        });
+  }
+}

@@ -1,0 +1,134 @@
+package id.kabar.notification.recovery.redelivery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.deadletter.Refusal;
+import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.recovery.redelivery.RedeliveryPolicy.Decision;
+import id.kabar.notification.recovery.redelivery.RedeliveryPolicy.Intent;
+import id.kabar.notification.restore.PossiblySentEmails;
+import id.kabar.notification.status.EmailFacts;
+import id.kabar.notification.status.Situation;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Replaces emails that have certainly not arrived by new ones. Their ids are derived, so a repeated
+ * request sends nothing.
+ */
+@Component
+public class Replacements {
+
+  private final LockedEmails locked;
+  private final ResendLimits limits;
+  private final Resends resends;
+  private final PossiblySentEmails possiblySent;
+
+  Replacements(
+      LockedEmails locked, ResendLimits limits, Resends resends, PossiblySentEmails possiblySent) {
+    this.locked = locked;
+    this.limits = limits;
+    this.resends = resends;
+    this.possiblySent = possiblySent;
+  }
+
+  /**
+   * Sends the emails that may have failed at an earlier address of the customer, or waited for a
+   * correction, to the current one, each once per correction. The inbox sends them in the sequence
+   * of their events.
+   */
+  public void afterCorrection(UUID order, String operator, String reason) {
+    locked.withEvents(
+        order,
+        null,
+        emails -> {
+          List<Decision.SendNew> due =
+              emails.stream()
+                  .filter(
+                      email ->
+                          email.situation() == Situation.ADDRESS_IN_DOUBT
+                              || email.mayHaveFailedAtFormerAddress())
+                  .map(email -> RedeliveryPolicy.decide(email, Intent.REPLACE, null))
+                  .filter(Decision.SendNew.class::isInstance)
+                  .map(Decision.SendNew.class::cast)
+                  .filter(
+                      each -> each.email().records().email(correctionKey(order, each)).isEmpty())
+                  .toList();
+          if (!due.isEmpty()) {
+            // Checked once, or an order with more such emails than the limit could never be fixed.
+            limits.requireCapacity(order, List.of());
+          }
+          for (Decision.SendNew each : due) {
+            var request =
+                new RedeliveryRequest(order, correctionKey(order, each), null, operator, reason);
+            enqueue(each, request, each.email().progress().at());
+          }
+        });
+  }
+
+  /**
+   * Replays a reported failure. The resend limits do not apply: each dead letter allows one replay.
+   *
+   * @return the reason if it was not replayed
+   */
+  Optional<Refusal> replay(DeadLetter deadLetter, String operator, @Nullable String reason) {
+    UUID order = requireNonNull(deadLetter.orderId());
+    String why = reason == null ? "replay of dead letter " + deadLetter.id() : reason;
+    try {
+      locked.withEvents(
+          order,
+          null,
+          emails -> {
+            EmailFacts email = LockedEmails.find(emails, requireNonNull(deadLetter.eventId()));
+            if (email.nextActor() == NextActor.PERSON) { // otherwise another request was faster
+              UUID key = requireNonNull(email.stored()).replayId();
+              enqueue(
+                  RedeliveryPolicy.decide(email, Intent.REPLACE, null),
+                  new RedeliveryRequest(order, key, null, operator, why),
+                  deadLetter.firstFailedAt());
+            }
+          });
+      return Optional.empty();
+    } catch (RedeliveryRejected e) {
+      return Optional.of(
+          e.obstacle() == Obstacle.PENDING ? Refusal.BEING_REPLAYED : Refusal.RECIPIENT_UNKNOWN);
+    } catch (OrderLookupFailed e) {
+      if (e.isPermanent()) { // a lost order must not stop the other dead letters of a replay
+        return Optional.of(Refusal.RECIPIENT_UNKNOWN);
+      }
+      throw e;
+    }
+  }
+
+  private void enqueue(Decision decision, RedeliveryRequest request, Instant failedAt) {
+    if (decision instanceof Decision.Reject(Obstacle obstacle)) {
+      throw new RedeliveryRejected(obstacle);
+    }
+    // A restore may have undone an earlier request, which had the same key.
+    possiblySent.remember(request.key(), failedAt);
+    resends.enqueue((Decision.SendNew) decision, request);
+  }
+
+  /**
+   * The same until the next correction, so a repeated request does not resend a resend that failed.
+   */
+  private static UUID correctionKey(UUID order, Decision.SendNew due) {
+    EmailFacts email = due.email();
+    OrderEvent event = due.event();
+    if (email.situation() == Situation.ADDRESS_IN_DOUBT) { // confirming an address is no correction
+      return UUID.nameUUIDFromBytes(("confirmation:" + email.id()).getBytes(UTF_8));
+    }
+    Object source = event.type().equals(EventTypes.RECEIPT) ? order : event.eventId();
+    String name = "correction:" + email.activity().corrections().size() + ":" + source;
+    return UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
+  }
+}

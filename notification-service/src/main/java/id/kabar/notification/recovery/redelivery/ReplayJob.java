@@ -1,0 +1,79 @@
+package id.kabar.notification.recovery.redelivery;
+
+import id.kabar.notification.deadletter.Refusal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The progress of a paced replay.
+ *
+ * @param replayed dead letters that were claimed
+ * @param waiting dead letters that were not claimed yet
+ * @param waitsFor what blocks the job
+ * @param today the replayed dead letters, counted by current state
+ * @param refusals the first of the refused ones
+ */
+public record ReplayJob(
+    long id,
+    String kind,
+    ReplayRequest request,
+    String state,
+    int letters,
+    int replayed,
+    int refused,
+    int waiting,
+    @Nullable String waitsFor,
+    Instant createdAt,
+    @Nullable Instant endedAt,
+    @Nullable String endedBy,
+    JsonNode today,
+    List<Refused> refusals) {
+
+  /** A dead letter that was not replayed. */
+  public record Refused(long id, Refusal reason, String explanation) {
+    Refused(long id, Refusal reason) {
+      this(id, reason, reason.explanation());
+    }
+  }
+
+  /**
+   * @param suspended whether sending is suspended
+   */
+  static ReplayJob of(ResultSet row, boolean suspended) throws SQLException {
+    boolean running = row.getInt("in_inbox") > 0;
+    int letters = row.getInt("letters");
+    int refused = row.getInt("refused");
+    int waiting = row.getInt("in_inbox") + row.getInt("cancelled");
+    OffsetDateTime ended = row.getObject("ended_at", OffsetDateTime.class);
+    String today = row.getString("today");
+    JsonMapper json = JsonMapper.shared();
+    return new ReplayJob(
+        row.getLong("id"),
+        row.getString("kind"),
+        new ReplayRequest(
+            row.getString("requested_by"),
+            row.getString("reason"),
+            row.getString("filter"),
+            row.getInt("per_second")),
+        running ? "RUNNING" : row.getString("state"),
+        letters,
+        letters - refused - waiting,
+        refused,
+        waiting,
+        running && suspended ? "sending to the provider to resume" : null,
+        row.getObject("created_at", OffsetDateTime.class).toInstant(),
+        running || ended == null ? null : ended.toInstant(),
+        row.getString("ended_by"),
+        json.readTree(today == null ? "{}" : today),
+        json.readTree(row.getString("refusals"))
+            .valueStream()
+            .map(each -> new Refused(each.get(0).asLong(), Refusal.valueOf(each.get(1).asString())))
+            .toList());
+  }
+}

@@ -1,0 +1,108 @@
+package id.kabar.notification.recovery.webhooks;
+
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.provider.DeliveryReport;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.ReportReader;
+import id.kabar.notification.provider.WebhookNotAuthentic;
+import id.kabar.notification.provider.WebhookRequest;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.ServletServerHttpRequest;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Receives delivery reports. A 2xx means that they are stored; providers retry after an error. */
+@RestController
+class WebhookController {
+
+  private static final Logger log = LoggerFactory.getLogger(WebhookController.class);
+
+  private final ReportReaders readers;
+  private final DeliveryReports reports;
+  private final MeterRegistry meters;
+
+  /** The port is public, so only the first of a series of rejections is logged. */
+  private final Set<String> failing = ConcurrentHashMap.newKeySet();
+
+  WebhookController(ReportReaders readers, DeliveryReports reports, MeterRegistry meters) {
+    this.readers = readers;
+    this.reports = reports;
+    this.meters = meters;
+  }
+
+  /** Resend's format, which email-stub also uses. */
+  @Operation(hidden = true)
+  @PostMapping("/webhooks/email")
+  @ResponseStatus(HttpStatus.NO_CONTENT)
+  void receiveStandardWebhook(HttpServletRequest request) throws IOException {
+    receive("resend", request);
+  }
+
+  /** Returns 200, because Postmark and Mailgun document no other status as success. */
+  @Operation(hidden = true)
+  @PostMapping("/webhooks/{provider}")
+  void receive(@PathVariable String provider, HttpServletRequest request) throws IOException {
+    ReportReader reader =
+        readers
+            .find(provider)
+            .orElseThrow(
+                () ->
+                    Problems.of(
+                        HttpStatus.NOT_FOUND,
+                        "webhook-not-configured",
+                        "No webhook credentials are configured for this provider."));
+    byte[] body = request.getInputStream().readNBytes(reader.maxBodyBytes() + 1);
+    if (body.length > reader.maxBodyBytes()) {
+      throw rejected(
+          provider,
+          HttpStatus.CONTENT_TOO_LARGE,
+          "too-large",
+          "The request exceeds " + reader.maxBodyBytes() / 1_024 + " KiB.");
+    }
+    reports.add(
+        read(reader, new WebhookRequest(new ServletServerHttpRequest(request).getHeaders(), body)));
+    failing.remove(provider);
+  }
+
+  private List<DeliveryReport> read(ReportReader reader, WebhookRequest request) {
+    String provider = reader.provider();
+    try {
+      return reader.read(request);
+    } catch (WebhookNotAuthentic e) {
+      // Never 403, after which Postmark stops retrying.
+      throw rejected(
+          provider, HttpStatus.UNAUTHORIZED, "bad-signature", String.valueOf(e.getMessage()));
+    } catch (IllegalArgumentException e) {
+      throw rejected(
+          provider, HttpStatus.BAD_REQUEST, "bad-request", "Malformed report: " + e.getMessage());
+    } catch (EmailNotSent e) {
+      throw rejected(
+          provider,
+          HttpStatus.SERVICE_UNAVAILABLE,
+          "provider-unavailable",
+          "A request to the provider failed: " + e.getMessage());
+    }
+  }
+
+  private RuntimeException rejected(
+      String provider, HttpStatus status, String type, String detail) {
+    meters
+        .counter("notification.webhooks.rejected", "provider", provider, "reason", type)
+        .increment();
+    if (failing.add(provider)) {
+      log.warn("Rejected a request to the {} webhook: {}", provider, detail);
+    }
+    return Problems.of(status, type, detail);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Collects delivery reports from webhooks and message searches. The formats are in {@code
+ * provider}, and {@code inbox.Results} changes the emails' states.
+ */
+@NullMarked
+package id.kabar.notification.recovery.webhooks;
+
+import org.jspecify.annotations.NullMarked;

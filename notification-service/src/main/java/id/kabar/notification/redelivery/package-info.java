@@ -1,5 +1,0 @@
-/** Sends emails again: replays, resends and automatic retries. It knows no HTTP. */
-@NullMarked
-package id.kabar.notification.redelivery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Collects delivery reports from webhooks and message searches. The formats are in {@code
- * provider}, and {@code inbox.Results} changes the emails' states.
- */
-@NullMarked
-package id.kabar.notification.webhooks;
-
-import org.jspecify.annotations.NullMarked;

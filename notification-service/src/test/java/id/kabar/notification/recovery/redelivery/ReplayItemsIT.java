@@ -1,0 +1,243 @@
+package id.kabar.notification.recovery.redelivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.DeadLetterQueries;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.store.GivenStore;
+import id.kabar.support.database.SqlFile;
+import id.kabar.testservers.Database;
+import id.kabar.testservers.TestPostgres;
+import java.sql.PreparedStatement;
+import java.util.List;
+import java.util.UUID;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+
+/** The items of a replay job, their audit rows, and the jobs of released versions. */
+@Tag("slow")
+@Tag("sql")
+class ReplayItemsIT {
+
+  private static final String CURRENT = "current";
+
+  private static final ReplayRequest REQUEST = new ReplayRequest("dewi", "fixed", "all", 1);
+
+  /** One dead letter per hour, so that only the first is due. */
+  private static final String HOURLY = "PT1H";
+
+  @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
+
+  private static final DeadLetterQueries queries = store.create(DeadLetterQueries.class);
+  private static final ReplayAudit audit = store.create(ReplayAudit.class);
+  private static final GivenReplays replays = new GivenReplays(store);
+
+  private List<Long> ids = List.of();
+
+  @BeforeEach
+  void threeDeadLetters() {
+    store.empty();
+    store.run("delete from replay_job; delete from dead_letter_audit");
+    ids = deadLetters(store);
+  }
+
+  @Test
+  void auditsAnItemOnceWhenItCanNoLongerBeCancelled() {
+    long job = start(CURRENT);
+    audit.auditReachedItems();
+    assertThat(audited(store)).isEmpty();
+    List<DeadLetter.Action> shown = queries.actions(ids.getFirst());
+    assertThat(shown).extracting(DeadLetter.Action::job).containsExactly(job);
+    assertThat(queries.actions(ids.getLast())).as("not due yet").isEmpty();
+
+    failFirst(store);
+    audit.auditReachedItems();
+    audit.auditReachedItems();
+    store.run("delete from replay_job");
+
+    assertThat(audited(store)).containsExactly(ids.getFirst() + " dewi REPLAY_FILTER all fixed");
+    assertThat(queries.actions(ids.getFirst())).isEqualTo(shown);
+  }
+
+  @Test
+  void prunesAJobOnlyAfterItsItemsAreAudited() {
+    long job = start(CURRENT);
+    failFirst(store);
+    store.run("update replay_job set ended_at = now() - interval '10 years'");
+
+    store.pruning.pruneDeadLetters();
+    assertThat(replays.jobs.find(job)).isPresent();
+
+    audit.auditReachedItems();
+    store.pruning.pruneDeadLetters();
+    assertThat(replays.jobs.find(job)).isEmpty();
+  }
+
+  @Test
+  void cancellingADueItemLeavesNoTraceInItsHistory() {
+    long job = start(CURRENT);
+    audit.auditReachedItems();
+
+    replays.cancel(job);
+    audit.auditReachedItems();
+
+    assertThat(queries.actions(ids.getFirst())).isEmpty();
+    assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 0 waiting 3 {}");
+  }
+
+  /** c500626 cancels a job as 20ffe7b does. Older versions only leave their jobs behind. */
+  @ParameterizedTest
+  @CsvSource({
+    "current, current",
+    "56b6b35, current",
+    "5c86e2f, current",
+    "current, 20ffe7b",
+    "20ffe7b, current",
+    "c500626, current",
+    "c500626, 20ffe7b"
+  })
+  void eitherVersionCancelsTheJobOfEitherVersion(String starts, String cancels) {
+    long job = start(starts);
+    failFirst(store);
+    assertThat(progress(replays, job)).isEqualTo("RUNNING replayed 1 waiting 2 {\"OPEN\":1}");
+
+    if (cancels.equals(CURRENT)) {
+      replays.cancel(job);
+    } else {
+      store
+          .jdbc
+          .sql(released(cancels, "cancel-replay-job"))
+          .param("job", job)
+          .param("operator", "dewi")
+          .param("reason", null)
+          .update();
+    }
+    store.run("update replay_item set due_at = least(due_at, now())");
+    audit.auditReachedItems();
+
+    assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 1 waiting 2 {\"OPEN\":1}");
+    assertThat(audited(store)).containsExactly(ids.getFirst() + " dewi REPLAY_FILTER all fixed");
+  }
+
+  @Test
+  void migratesARunningJob() {
+    Database database = TestPostgres.shared().freshDatabase("replays", "notification_service");
+    migrate(database, "171");
+    try (var old = new GivenStore(database)) {
+      var oldReplays = new GivenReplays(old);
+      long job = oldReplays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
+      replayAsReleased("56b6b35", old, deadLetters(old), job);
+      failFirst(old);
+      List<String> allThree = audited(old);
+
+      migrate(database, "latest");
+
+      assertThat(progress(oldReplays, job)).isEqualTo("RUNNING replayed 1 waiting 2 {\"OPEN\":1}");
+      assertThat(audited(old)).containsExactly(allThree.getFirst());
+
+      old.run("update replay_item set due_at = least(due_at, now())");
+      old.claim().forEach(old::markSent);
+      old.create(ReplayAudit.class).auditReachedItems();
+
+      assertThat(oldReplays.jobs.find(job).orElseThrow().today().path("RESOLVED").asInt())
+          .isEqualTo(2);
+      assertThat(audited(old)).hasSize(3).isEqualTo(allThree);
+    }
+  }
+
+  private long start(String version) {
+    long job = replays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
+    if (!version.equals(CURRENT)) {
+      replayAsReleased(version, store, ids, job);
+    } else {
+      replays.queue.replay(ids, REQUEST, ReplayKind.REPLAY, job, false);
+      for (String table : List.of("inbox", "replay_item")) {
+        store.run(
+            "update "
+                + table
+                + " set due_at = now() + cast(? as interval) where due_at > (select min(due_at) from replay_item)",
+            HOURLY);
+      }
+    }
+    return job;
+  }
+
+  private static void replayAsReleased(String release, GivenStore store, List<Long> ids, long job) {
+    var parameters =
+        new MapSqlParameterSource()
+            .addValue("ids", ids.toArray(Long[]::new))
+            .addValue("operator", REQUEST.by())
+            .addValue("reason", REQUEST.reason())
+            .addValue("filter", REQUEST.filter())
+            .addValue("interval", HOURLY)
+            .addValue("kind", "REPLAY")
+            .addValue("job", job)
+            .addValue("story", true)
+            .addValue("force", false);
+    // It is an update in some releases, and a query in others.
+    new NamedParameterJdbcTemplate(store.connection)
+        .execute(released(release, "replay"), parameters, PreparedStatement::execute);
+  }
+
+  private static String released(String release, String statement) {
+    return SqlFile.read(ReplayItemsIT.class, "/released/" + release + "-" + statement + ".sql");
+  }
+
+  /** Without today's enqueue statement, which needs the latest schema. */
+  private static List<Long> deadLetters(GivenStore store) {
+    for (int email = 0; email < 3; email++) {
+      Envelope event = GivenStore.receipt().envelope();
+      store.run(
+          "insert into inbox (event_id, order_id, since, due_at, payload, headers) values (?, ?, now(), now(), ?, '[]')",
+          event.eventId(),
+          event.orderId(),
+          event.data());
+      failFirst(store);
+    }
+    return store.jdbc.sql("select id from dead_letter order by id").query(Long.class).list();
+  }
+
+  /** Without today's statements for claims and results, which need the latest schema. */
+  private static void failFirst(GivenStore store) {
+    boolean migrated =
+        store.texts("select pronargs from pg_proc where proname = 'claim_emails'").contains("5");
+    String claim =
+        "select event from claim_emails(array(select event_id from inbox order by due_at limit 1), 'claim', '1 hour', null%s)"
+            .formatted(migrated ? ", false" : "");
+    UUID event = store.jdbc.sql(claim).query(UUID.class).single();
+    String fail = "select withdraw_email(?, 'REJECTED', 'failed', reopen => true)";
+    assertThat(store.jdbc.sql(fail).param(event).query(Boolean.class).single()).isTrue();
+  }
+
+  private static String progress(GivenReplays replays, long id) {
+    ReplayJob job = replays.jobs.find(id).orElseThrow();
+    return job.state()
+        + " replayed "
+        + job.replayed()
+        + " waiting "
+        + job.waiting()
+        + " "
+        + job.today();
+  }
+
+  private static List<String> audited(GivenStore store) {
+    return store.texts(
+        "select concat_ws(' ', letter_id, operator, action, filter, reason) from dead_letter_audit where letter_id is not null order by letter_id");
+  }
+
+  private static void migrate(Database database, String version) {
+    Flyway.configure()
+        .dataSource(database.jdbcUrl(), database.user(), database.password())
+        .target(version)
+        .load()
+        .migrate();
+  }
+}
