@@ -57,7 +57,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "..notification.support..",
+              "..notification.operations.support..",
               "org.springframework.web..",
               "org.springframework.http..");
 
@@ -67,7 +67,7 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(
               "id.kabar.notification.provider..",
-              "id.kabar.notification.alerts",
+              "id.kabar.notification.operations.alerts",
               "id.kabar.notification.oauth",
               "id.kabar.notification.orderservice")
           .or()

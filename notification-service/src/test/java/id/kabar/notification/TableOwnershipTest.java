@@ -33,13 +33,13 @@ class TableOwnershipTest {
           update dead_letter( \\w+)? set((?!where)[^\"])*\\bstate\\b;
           claim_emails;                              inbox
           insert into inbox;                         inbox recovery/redelivery
-          (update|delete from) inbox;                erasure inbox recovery/redelivery
+          (update|delete from) inbox;                inbox operations/erasure recovery/redelivery
           (insert into|delete from) attempt;         deadletter inbox
-          update processed_event;                    erasure inbox recovery/redelivery restore
-          update dead_letter;                        deadletter erasure maintenance
-          delete from (processed_event|dead_letter); maintenance
-          (update|delete from) dead_letter_audit;    erasure
-          (insert into|update) incident;             alerts
+          update processed_event;                    inbox operations/erasure recovery/redelivery restore
+          update dead_letter;                        deadletter operations/erasure operations/maintenance
+          delete from (processed_event|dead_letter); operations/maintenance
+          (update|delete from) dead_letter_audit;    operations/erasure
+          (insert into|update) incident;             operations/alerts
           operator_session;                          operator
           """)
   void onlyThesePackagesContainTheStatement(String statement, String packages) throws IOException {

@@ -9,10 +9,10 @@ import static org.mockito.Mockito.mock;
 
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.deadletter.DeadLetterRules;
-import id.kabar.notification.erasure.GivenErasures;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.operations.erasure.GivenErasures;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.store.Cause;
@@ -130,7 +130,7 @@ class QueuePlansIT {
     Runnable counts =
         () -> {
           queries.countNeedingPerson();
-          store.statements.update(statement("alerts/failed-emails"), rules);
+          store.statements.update(statement("operations/alerts/failed-emails"), rules);
           store.statements.update(statement("deadletter/resolve-sent"), rules);
         };
     Runnable searches =
@@ -202,7 +202,7 @@ class QueuePlansIT {
         () ->
             store
                 .jdbc
-                .sql(statement("erasure/erase-from-reasons"))
+                .sql(statement("operations/erasure/erase-from-reasons"))
                 .param("pattern", pattern)
                 .update();
     erase.run();
@@ -255,7 +255,8 @@ class QueuePlansIT {
   @Test
   void listOfRefusedEmailsReadsOnlyTheirRows() {
     String sql =
-        SqlFile.read(Inbox.class, "/id/kabar/notification/support/list/refused-candidates.sql");
+        SqlFile.read(
+            Inbox.class, "/id/kabar/notification/operations/support/list/refused-candidates.sql");
     Map<String, ?> all =
         Map.of(
             "anyKind",

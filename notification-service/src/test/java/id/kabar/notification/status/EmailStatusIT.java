@@ -11,6 +11,7 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.operations.support.list.GivenList;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
@@ -18,7 +19,6 @@ import id.kabar.notification.sending.state.SuspensionReason;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
-import id.kabar.notification.support.list.GivenList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,7 +172,8 @@ class EmailStatusIT {
     assertThat(rows())
         .extracting(Row::status)
         .containsAll(namesOf(StoredEmail.Status.class))
-        .containsAll(namesOf(Class.forName("id.kabar.notification.recovery.reconciliation.EventStatus")));
+        .containsAll(
+            namesOf(Class.forName("id.kabar.notification.recovery.reconciliation.EventStatus")));
   }
 
   /** Outcomes have no enum, so this reads the shop's reference and the function's literals. */

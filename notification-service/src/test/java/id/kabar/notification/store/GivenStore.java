@@ -24,7 +24,7 @@ import id.kabar.notification.inbox.Results;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.inbox.WaitingEmails;
-import id.kabar.notification.maintenance.Pruning;
+import id.kabar.notification.operations.maintenance.Pruning;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.restore.LedgerCheckpoints;

@@ -6,7 +6,7 @@ import id.kabar.model.SimulatedProvider.Response;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.NewEmails;
-import id.kabar.notification.maintenance.Pruning;
+import id.kabar.notification.operations.maintenance.Pruning;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.recovery.reconciliation.GivenReconciliation;

@@ -19,7 +19,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.Erased;
-import id.kabar.notification.maintenance.Pruning;
+import id.kabar.notification.operations.maintenance.Pruning;
 import id.kabar.notification.orderservice.GivenClient;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.recovery.redelivery.Redeliveries;

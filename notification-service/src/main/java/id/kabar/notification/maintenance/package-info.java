@@ -1,5 +1,0 @@
-/** Deletes data that is past its retention. */
-@NullMarked
-package id.kabar.notification.maintenance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,100 @@
+package id.kabar.notification.operations.alerts;
+
+import id.kabar.notification.orderservice.OrderDirectory;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.OrderServiceClient;
+import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.orderservice.ShopOutbox;
+import id.kabar.notification.recovery.reconciliation.OverdueEvents;
+import id.kabar.notification.store.Overdue;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Observes what delays emails on their way from the shop to this service. It reads the database and
+ * order-service, never Kafka.
+ */
+@Component
+record ArrivalConditions(
+    OverdueEvents events,
+    OrderServiceClient client,
+    OrderService orders,
+    OrderDirectory directory,
+    Clock clock) {
+
+  /** False if the settings leave a part of the way unobserved. */
+  boolean areComplete() {
+    return client.isConfigured() && events.areTracked();
+  }
+
+  List<Observation> observe() {
+    List<Observation> found = new ArrayList<>();
+    found.add(
+        Observation.counted(Alert.EVENTS_MISSING, "Missing events", events.missing())
+            .delaying(null));
+    if (!client.isConfigured()) {
+      return found;
+    }
+    try {
+      found.addAll(ofShopOutbox(shopOutbox()));
+    } catch (OrderServiceException e) {
+      found.add(orderService(true).delaying(null, e.getMessage()));
+      return found; // reconciliation fails for the same cause
+    }
+    found.add(orderService(false));
+    found.add(reconciliation());
+    events
+        .unpublishedFor(Flow.LATE_AFTER)
+        .ifPresent(late -> found.add(of(Alert.OUTBOX_LATE, late)));
+    events.unreadFor(Flow.LATE_AFTER).ifPresent(late -> found.add(of(Alert.EVENTS_UNREAD, late)));
+    return found;
+  }
+
+  private Observation reconciliation() {
+    String effect = "Kabar cannot detect late or missing events.";
+    Optional<String> failure = events.reconciliationFailure();
+    String cause = failure.map(why -> effect + " " + why).orElse(effect);
+    return new Observation(Alert.RECONCILIATION_FAILING, failure.isPresent(), effect, cause, null);
+  }
+
+  /** The request also times out when the shop's database hangs. */
+  private ShopOutbox shopOutbox() {
+    try {
+      return orders.shopOutbox();
+    } catch (OrderLookupFailed failure) {
+      directory.rejectedReports(); // throws if order-service itself is at fault
+      return ShopOutbox.unreadable(String.valueOf(failure.getMessage()));
+    }
+  }
+
+  private List<Observation> ofShopOutbox(ShopOutbox outbox) {
+    String problem = outbox.problem();
+    var unreadable =
+        new Observation(
+            Alert.SHOP_OUTBOX_UNREADABLE,
+            problem != null,
+            "The number of waiting rows is unknown.");
+    if (problem != null) {
+      return List.of(unreadable.delaying(null, problem));
+    }
+    Long age = outbox.oldestWaitingSeconds();
+    return List.of(
+        unreadable,
+        new Observation(
+                Alert.SHOP_OUTBOX_LATE, outbox.late(), "Waiting rows: " + outbox.waiting() + ".")
+            .delaying(age == null ? null : clock.instant().minusSeconds(age)));
+  }
+
+  private static Observation orderService(boolean unavailable) {
+    return new Observation(
+        Alert.ORDER_SERVICE_UNAVAILABLE, unavailable, "The number of waiting emails is unknown.");
+  }
+
+  private static Observation of(Alert alert, Overdue late) {
+    return Observation.counted(alert, "Late events", late.count()).delaying(late.since());
+  }
+}

@@ -1,0 +1,98 @@
+package id.kabar.notification.operations.alerts;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one answer to "are emails flowing?", for the pages, {@code kabar doctor} and Prometheus.
+ *
+ * @param since when the delay or the doubt began; null if there is none
+ * @param searchIncomplete whether the shop may have written emails that no search finds yet
+ * @param latestEmailsFailed whether the provider has accepted no customer's email since it refused,
+ *     deferred or did not respond to three recipients' emails. Mistyped addresses look the same, so
+ *     this alone is no delay.
+ * @param causes empty for the role support
+ */
+record Flow(
+    State state,
+    @Nullable Instant since,
+    boolean searchIncomplete,
+    boolean latestEmailsFailed,
+    List<Cause> causes) {
+
+  /** How long an event or email may wait. As in the Prometheus rule OutboxNotPublishing. */
+  static final Duration LATE_AFTER = Duration.ofSeconds(60);
+
+  private static final Set<Alert> BEFORE_SEARCH =
+      Set.of(Alert.SHOP_OUTBOX_LATE, Alert.SHOP_OUTBOX_UNREADABLE, Alert.ORDER_SERVICE_UNAVAILABLE);
+
+  enum State {
+    FLOWING,
+    DELAYED,
+    /** A check has failed. */
+    UNKNOWN,
+    /** No delay was found, but the settings turn a check off. */
+    PARTLY_CHECKED
+  }
+
+  /** The code is null if the observation itself has failed. */
+  @Schema(name = "FlowCause")
+  record Cause(@Nullable Alert code, String problem, String detail, String fix) {
+
+    private static Cause of(Observation observed) {
+      Alert alert = observed.alert();
+      return new Cause(alert, alert.problem(), observed.cause(), alert.advice());
+    }
+  }
+
+  /** Unlike an incident, the answer follows each observation at once. */
+  static Flow of(List<Observation> observed, boolean complete, boolean failed, Instant now) {
+    List<Observation> delays = observed.stream().filter(each -> each.delay() != null).toList();
+    if (!delays.isEmpty()) {
+      return new Flow(
+          State.DELAYED,
+          Collections.min(
+              delays.stream()
+                  .map(each -> requireNonNullElse(requireNonNull(each.delay()).since(), now))
+                  .toList()),
+          delays.stream().map(Observation::alert).anyMatch(BEFORE_SEARCH::contains),
+          failed,
+          delays.stream().map(Cause::of).toList());
+    }
+    return observed.stream()
+        .filter(each -> each.alert() == Alert.RECONCILIATION_FAILING && each.holds())
+        .map(each -> new Flow(State.UNKNOWN, now, false, failed, List.of(Cause.of(each))))
+        .findFirst()
+        .orElse(
+            new Flow(
+                complete ? State.FLOWING : State.PARTLY_CHECKED, null, false, failed, List.of()));
+  }
+
+  static Flow unknown(Instant since, String detail) {
+    String fix = "Check notification-service's database, and read the service's log.";
+    var cause = new Cause(null, "The check did not complete", detail, fix);
+    return new Flow(State.UNKNOWN, since, true, false, List.of(cause));
+  }
+
+  /** An outage keeps its beginning, even if its cause changes or records no time. */
+  Flow after(Flow previous) {
+    return state == previous.state
+            && since != null
+            && previous.since != null
+            && previous.since.isBefore(since)
+        ? new Flow(state, previous.since, searchIncomplete, latestEmailsFailed, causes)
+        : this;
+  }
+
+  Flow withoutCauses() {
+    return new Flow(state, since, searchIncomplete, latestEmailsFailed, List.of());
+  }
+}

@@ -1,0 +1,5 @@
+/** Erases a customer's personal data on request. */
+@NullMarked
+package id.kabar.notification.operations.erasure;
+
+import org.jspecify.annotations.NullMarked;

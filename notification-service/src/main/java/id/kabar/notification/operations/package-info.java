@@ -1,0 +1,8 @@
+/**
+ * What operators and support staff see and do: the API of the {@code support} page, the {@code
+ * alerts}, the {@code erasure} of a customer, and the {@code maintenance} that prunes old records.
+ */
+@NullMarked
+package id.kabar.notification.operations;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,9 @@
+package id.kabar.notification.operations.support;
+
+/** What support staff can do about an email. */
+enum EmailAction {
+  CORRECT_ADDRESS,
+  SEND_AGAIN,
+  CONFIRM_ARRIVED,
+  MARK_HANDLED
+}

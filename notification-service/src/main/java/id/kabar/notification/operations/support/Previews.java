@@ -1,0 +1,123 @@
+package id.kabar.notification.operations.support;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.toMap;
+
+import id.kabar.notification.attachment.Download;
+import id.kabar.notification.attachment.Downloads;
+import id.kabar.notification.attachment.RequestAttachments;
+import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.event.Content;
+import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.notification.event.Visibility;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.orderservice.AttachmentSummary;
+import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.provider.Attachment;
+import id.kabar.notification.provider.Email;
+import id.kabar.notification.recovery.redelivery.Obstacle;
+import id.kabar.notification.status.HistoryQueries;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Shows a recorded message, or renders an email with the current templates. */
+@Component
+class Previews {
+
+  private final OrderService orders;
+  private final HistoryQueries queries;
+  private final EmailComposer composer;
+  private final Downloads downloads;
+
+  Previews(
+      OrderService orders, HistoryQueries queries, EmailComposer composer, Downloads downloads) {
+    this.orders = orders;
+    this.queries = queries;
+    this.composer = composer;
+    this.downloads = downloads;
+  }
+
+  EmailPreview of(UUID aggregate, UUID emailId) {
+    List<OrderEvent> events = orders.events(aggregate);
+    OrderEvent event =
+        queries
+            .of(aggregate, events)
+            .eventOf(emailId, events)
+            .orElseThrow(() -> SupportProblems.of(Obstacle.NO_SUCH_EMAIL));
+    if (event.isSecret()) {
+      throw SupportProblems.of(Obstacle.SECRET);
+    }
+    if (event.stored().visibility() == Visibility.PRIVATE) {
+      throw SupportProblems.of(Obstacle.PRIVATE);
+    }
+    if (event.isDataExpired() && !event.recipient().equals(OrderService.ERASED)) {
+      throw SupportProblems.of(Obstacle.DATA_EXPIRED);
+    }
+    byte[] data = JsonMapper.shared().writeValueAsBytes(event.data());
+    UUID eventId = requireNonNullElse(event.eventId(), emailId);
+    Email email = render(new Envelope(eventId, aggregate, event.type(), data));
+    Stream<AttachmentSummary> fixed =
+        email.attachments().stream()
+            .map(
+                file ->
+                    new AttachmentSummary(
+                        file.name(), file.contentType(), file.content().length, true));
+    return new EmailPreview(
+        email.subject(),
+        email.text(),
+        email.html(),
+        Stream.concat(fixed, orders.attachments(event).stream()).toList(),
+        event.stored().content() instanceof Content.Message,
+        images(email, new RequestAttachments(eventId, event.attachmentCount())));
+  }
+
+  /** Without the files that have expired, which the preview lists as such. */
+  private Map<String, String> images(Email email, RequestAttachments requested) {
+    if (!email.html().toLowerCase(Locale.ROOT).contains("cid:")) {
+      return Map.of();
+    }
+    List<Attachment> files =
+        switch (downloads.download(requested, Downloads.LARGE_TIMEOUT)) {
+          case Download.Complete complete -> complete.files();
+          case Download.Unavailable(String detail) -> throw new OrderLookupFailed(detail, false);
+          default -> List.of();
+        };
+    return Stream.concat(email.attachments().stream(), files.stream())
+        .filter(file -> file.contentId() != null)
+        .collect(toMap(Attachment::contentId, Previews::dataUrl, (first, _) -> first));
+  }
+
+  private static String dataUrl(Attachment file) {
+    return "data:"
+        + file.baseType()
+        + ";base64,"
+        + Base64.getEncoder().encodeToString(file.content());
+  }
+
+  private Email render(Envelope event) {
+    try {
+      return composer
+          .compose(event)
+          .orElseThrow(
+              () ->
+                  Problems.of(
+                      HttpStatus.CONFLICT,
+                      "customer-erased",
+                      "The customer was erased, so the email cannot be shown."));
+    } catch (RenderFailed | UnreadableRecord e) {
+      throw Problems.of(
+          HttpStatus.CONFLICT, "render-failed", "Cannot render the email: " + e.getMessage());
+    }
+  }
+}

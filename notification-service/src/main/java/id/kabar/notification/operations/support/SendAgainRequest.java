@@ -1,0 +1,17 @@
+package id.kabar.notification.operations.support;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to send one email again.
+ *
+ * @param key required; repeating a request with the same key sends nothing
+ * @param to another recipient for this email only
+ * @param acceptDuplicate required if the email may have arrived
+ */
+record SendAgainRequest(
+    @Nullable UUID key,
+    @Nullable String to,
+    @Nullable String reason,
+    @Nullable Boolean acceptDuplicate) {}

@@ -1,0 +1,40 @@
+package id.kabar.notification.operations.support;
+
+import id.kabar.notification.event.Addresses;
+import id.kabar.notification.operator.Problems;
+import id.kabar.notification.settings.Mailbox;
+import id.kabar.support.addresses.StoredAddress;
+import java.net.IDN;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The field {@code to} of an operator's request. */
+final class TypedAddress {
+
+  private TypedAddress() {}
+
+  static @Nullable String optional(@Nullable String typed) {
+    return typed == null || typed.isBlank() ? null : read(typed);
+  }
+
+  /** An event may have the domain in Unicode or in Punycode. */
+  static StoredAddress spellings(String typed) {
+    String address = read(typed);
+    int domain = address.lastIndexOf('@') + 1;
+    String unicode = address.substring(0, domain) + IDN.toUnicode(address.substring(domain));
+    return new StoredAddress(List.of(typed.strip(), address, unicode));
+  }
+
+  /** Returns the address as it is written in an SMTP envelope. */
+  static String read(String typed) {
+    String text = typed.strip();
+    if (!Addresses.isValid(text)) {
+      throw Problems.badRequest("to: must be one address, such as ani@example.com");
+    }
+    try {
+      return Mailbox.ofAddress(text).address();
+    } catch (IllegalArgumentException e) {
+      throw Problems.badRequest("to: has an invalid domain or an invalid character before the @");
+    }
+  }
+}

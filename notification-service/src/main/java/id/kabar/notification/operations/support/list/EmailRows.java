@@ -1,0 +1,163 @@
+package id.kabar.notification.operations.support.list;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.function.Function.identity;
+import static java.util.stream.Collectors.toMap;
+
+import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.deadletter.NextActor;
+import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.operations.support.list.Candidates.Candidate;
+import id.kabar.notification.operations.support.list.EmailPage.ListedEmail;
+import id.kabar.notification.operations.support.list.EmailSelection.Selected;
+import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.orderservice.OrderDirectory;
+import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
+import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
+import id.kabar.notification.orderservice.OrderDirectory.Recipients;
+import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.database.SqlFile;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.DataClassRowMapper;
+import org.springframework.stereotype.Component;
+
+/**
+ * Adds order numbers, keys, subjects and recipients to the emails of a page. They are looked up and
+ * not stored, so an erasure has nothing more to remove.
+ */
+@Component
+public class EmailRows {
+
+  private static final String DISPATCHES = SqlFile.read(EmailRows.class, "dispatches.sql");
+
+  /** With a failure, the emails lack what order-service knows. */
+  record Rows(List<ListedEmail> emails, Recipients recipients, @Nullable String failure) {
+
+    /** Moves each Cc or Bcc recipient of a message below its last recipient in To. */
+    List<ListedEmail> withMainRecipientsFirst() {
+      Map<String, Integer> lastMain = new HashMap<>();
+      Map<UUID, Integer> places = new HashMap<>();
+      for (int i = emails.size() - 1; i >= 0; i--) {
+        ListedEmail row = emails.get(i);
+        if (!row.ccOrBcc()) {
+          lastMain.putIfAbsent(messageOf(row), i);
+        }
+        places.put(row.id(), row.ccOrBcc() ? lastMain.getOrDefault(messageOf(row), i) : i);
+      }
+      Comparator<ListedEmail> byPlace =
+          Comparator.comparing(it -> requireNonNull(places.get(it.id())));
+      return emails.stream().sorted(byPlace.thenComparing(ListedEmail::ccOrBcc)).toList();
+    }
+
+    private String messageOf(ListedEmail row) {
+      return recipients.email(row.id()).map(EmailRecipient::messageId).orElse(row.id().toString());
+    }
+  }
+
+  private final QueueStatements statements;
+  private final OrderDirectory orders;
+  private final EmailKinds kinds;
+
+  EmailRows(QueueStatements statements, OrderDirectory orders, EmailKinds kinds) {
+    this.statements = statements;
+    this.orders = orders;
+    this.kinds = kinds;
+  }
+
+  Rows of(List<Selected> emails, boolean subjects) {
+    Map<UUID, Dispatch> dispatches = dispatchesOf(emails.stream().map(it -> it.email().eventId()));
+    Set<UUID> ids = new LinkedHashSet<>();
+    for (Selected each : emails) {
+      Candidate email = each.email();
+      ids.add(email.orderId());
+      if (email.type() == null || EventTypes.isRequested(email.type())) {
+        ids.add(requireNonNull(dispatches.get(email.eventId())).originalId());
+      }
+    }
+    Recipients recipients = Recipients.NONE;
+    String failure = null;
+    try {
+      recipients = orders.recipients(ids);
+    } catch (OrderServiceException e) {
+      failure = e.getMessage();
+    }
+    List<ListedEmail> rows = new ArrayList<>();
+    for (Selected each : emails) {
+      Dispatch dispatch = requireNonNull(dispatches.get(each.email().eventId()));
+      rows.add(row(each, dispatch, recipients, subjects));
+    }
+    return new Rows(rows, recipients, failure);
+  }
+
+  /**
+   * Returns, by event id, the request whose content each email has. Throws {@link
+   * OrderServiceException}.
+   */
+  public Map<UUID, EmailRecipient> requestsOf(Stream<UUID> emails) {
+    var dispatches = dispatchesOf(emails.distinct()).values();
+    Recipients found = orders.recipients(dispatches.stream().map(Dispatch::originalId).toList());
+    Map<UUID, EmailRecipient> requests = new HashMap<>();
+    for (Dispatch each : dispatches) {
+      found.email(each.originalId()).ifPresent(it -> requests.put(each.eventId(), it));
+    }
+    return requests;
+  }
+
+  private Map<UUID, Dispatch> dispatchesOf(Stream<UUID> emails) {
+    UUID[] ids = emails.toArray(UUID[]::new);
+    return statements
+        .query(DISPATCHES, Map.of("emails", ids), new DataClassRowMapper<>(Dispatch.class))
+        .stream()
+        .collect(toMap(Dispatch::eventId, identity()));
+  }
+
+  private ListedEmail row(
+      Selected selected, Dispatch dispatch, Recipients recipients, boolean subjects) {
+    Candidate email = selected.email();
+    OrderRecipient order = recipients.order(email.orderId()).orElse(null);
+    EmailRecipient request = recipients.email(dispatch.originalId()).orElse(null);
+    String kind = request != null ? request.kind() : kindOf(email.type());
+    boolean copy = dispatch.copyOf() != null;
+    return new ListedEmail(
+        email.eventId(),
+        email.orderId(),
+        email.at(),
+        kind,
+        order == null ? null : order.orderNumber(),
+        request == null ? null : request.key(),
+        request == null ? null : request.reference(),
+        request != null && request.message(),
+        request != null && request.isPrivate(),
+        request != null && subjects ? request.shownSubject() : null,
+        dispatch.copyOf() != null
+            ? kinds
+                .copyRecipient(kind, email.eventId(), dispatch.copyOf())
+                .map(MaskedAddress::of)
+                .orElse(null)
+            : dispatch.recipient(order, request),
+        selected.state(),
+        selected.situation(),
+        Labels.of(selected.situation()),
+        selected.nextActor(),
+        selected.nextActor() == NextActor.PERSON,
+        selected.handled(),
+        copy,
+        !copy && request != null && request.ccOrBcc(),
+        dispatch.resend());
+  }
+
+  /** The event feed does not have the kind of a requested email. */
+  private String kindOf(@Nullable String type) {
+    return type == null || type.equals(EventTypes.REQUESTED) ? "unknown" : kinds.nameOf(type);
+  }
+}

@@ -1,9 +1,0 @@
-package id.kabar.notification.support;
-
-/** What support staff can do about an email. */
-enum EmailAction {
-  CORRECT_ADDRESS,
-  SEND_AGAIN,
-  CONFIRM_ARRIVED,
-  MARK_HANDLED
-}

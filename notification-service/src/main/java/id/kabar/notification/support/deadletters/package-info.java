@@ -1,5 +1,0 @@
-/** The routes with which operators list, replay and discard dead letters. */
-@NullMarked
-package id.kabar.notification.support.deadletters;
-
-import org.jspecify.annotations.NullMarked;

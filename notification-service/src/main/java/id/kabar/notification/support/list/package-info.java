@@ -1,5 +1,0 @@
-/** Lists recent emails, and finds an order or an email by what support staff type. Only reads. */
-@NullMarked
-package id.kabar.notification.support.list;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The history of an order, its wording, and the routes for what support staff do. */
-@NullMarked
-package id.kabar.notification.support;
-
-import org.jspecify.annotations.NullMarked;

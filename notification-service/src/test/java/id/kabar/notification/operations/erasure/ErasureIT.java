@@ -1,0 +1,369 @@
+package id.kabar.notification.operations.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.OrderPaidRecords;
+import id.kabar.notification.RunningService;
+import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.store.GivenRefusals;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
+import id.kabar.support.digest.Sha256;
+import id.kabar.testservers.Database;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** Erasure of a customer's data. */
+@Tag("sql")
+class ErasureIT extends RunningService {
+
+  private static final String RINA = "rina.gone@xn--bcher-kva.example";
+
+  @Autowired Database database;
+  @Autowired CorrectedOrders corrected;
+  @Autowired BeanFactory service;
+
+  private final UUID event = UUID.randomUUID();
+  private final UUID order = UUID.randomUUID();
+  private final String address = "gone-" + UUID.randomUUID() + "@example.com";
+
+  @Test
+  void anErasedCustomerIsInNoTableAndTheEmailThatWaitedIsNotSent() {
+    UUID rejection = paidBy(RINA, 422);
+    awaitDeadLetter(rejection, "OPEN REJECTED");
+    records().value("rina", "not JSON, but " + RINA, "id.kabar.OrderPaid.v1");
+    eventually().until(() -> database.columnsWith("but rina.gone").size() == 1);
+    post("/dead-letters/" + idOf(rejection) + "/discard", "{\"reason\":\"" + RINA + " asked\"}");
+    suspendSending();
+    UUID waiting = paidBy(RINA, 202);
+    UUID another = paidBy("ka" + RINA, 202);
+    eventually().until(() -> database.columnsWith(waiting.toString()).size() >= 1);
+    eventually().until(() -> database.columnsWith(another.toString()).size() >= 1);
+
+    Response erasure =
+        post(
+            "/erasures",
+            "{\"addresses\":[\"rina.gone@b\u00fccher.example\",\"Rina.Gone@xn--bcher-kva.example\"]}");
+
+    assertThat(erasure.status()).as(erasure.text()).isEqualTo(200);
+    assertThat(erasure.json().get("waiting").asInt()).isEqualTo(1);
+    assertThat(erasure.json().get("letters").asInt()).isEqualTo(2);
+    assertThat(erasure.json().get("keptInTopicsUntil").has(settings.topics().orderPaid())).isTrue();
+    assertThat(database.columnsWith("\"rina.gone")).isEmpty();
+    assertThat(database.columnsWith(" rina.gone")).isEmpty();
+    PROVIDER.reset();
+    activateSending();
+    eventually().until(() -> stateOf(waiting), "ERASED"::equals);
+    assertThat(PROVIDER.callsFor(waiting)).isZero();
+    awaitSent(another);
+    assertThat(PROVIDER.callsFor(another)).as("who is called much alike").isEqualTo(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void refusedEmailIsClosedAtOnceOrAfterItsCall() {
+    suspendSending();
+    UUID inFlight = UUID.randomUUID();
+    for (UUID each : List.of(event, inFlight)) {
+      pay(each, UUID.randomUUID());
+      awaitWaiting(each);
+      GivenRefusals.mark(jdbc, each);
+    }
+    String setClaim =
+        "update processed_event set (state, owner, claim_expires_at) = (%s) where event_id = ?";
+    jdbc.sql(setClaim.formatted("'SENDING', 'other', now()")).param(inFlight).update();
+    int refused = get("/provider").required("refused").asInt();
+
+    erase();
+
+    assertThat(get("/provider").required("refused").asInt()).isEqualTo(refused - 1);
+    assertThat(List.of(event, inFlight)).map(this::stateOf).containsExactly("ERASED", "SENDING");
+    jdbc.sql(setClaim.formatted("'UNSENT', null, null")).param(inFlight).update();
+    GivenErasures.reapply(service);
+    eventually().until(() -> stateOf(inFlight), "ERASED"::equals);
+  }
+
+  @Test
+  void emailToAnotherAddressOfTheCustomerIsErasedWithTheOrder() {
+    suspendSending();
+    UUID waiting = paidBy("his.other@example.com", 202);
+    eventually().until(() -> !database.columnsWith("his.other").isEmpty());
+    UUID order = one(UUID.class, "select order_id from inbox where event_id = ?", waiting);
+
+    post("/erasures", "{\"addresses\":[\"%s\"],\"orders\":[\"%s\"]}".formatted(RINA, order));
+
+    assertThat(database.columnsWith("his.other")).isEmpty();
+  }
+
+  @Test
+  void eventThatWasUnreadIsStoredWithoutPersonalDataAndOnlyANewOrderIsMailed() {
+    erase();
+    suspendSending();
+    pay(event, order);
+    awaitWaiting(event);
+    assertThat(database.columnsWith(address)).isEmpty();
+
+    UUID next = UUID.randomUUID();
+    pay(next, UUID.randomUUID());
+    activateSending();
+
+    awaitSent(next);
+    assertNotMailed();
+  }
+
+  @Test
+  void eventIsNotMailedUnderTheOrderIdThatItHadBeforeAFailover() {
+    ORDERS.erased(order, event);
+    corrected.refresh();
+
+    pay(event, UUID.randomUUID());
+
+    assertNotMailed();
+  }
+
+  @Test
+  void waitingEmailIsNotSentOnceItsOrderIsListed() {
+    suspendSending();
+    pay(event, order);
+    eventually().until(() -> !database.columnsWith(address).isEmpty());
+
+    corrected.addErased(List.of(order));
+    activateSending();
+
+    assertNotMailed();
+  }
+
+  @Test
+  void unreadableEventIsCopiedWithoutPersonalDataAndClosed() {
+    erase();
+    jdbc.sql("delete from corrected_order_task").update(); // the erasure was long ago
+
+    records().value(order.toString(), "not JSON, but " + address, "id.kabar.OrderPaid.v1");
+
+    String copied = "select count(dead_letter_offset) = 1 from dead_letter where order_id = ?";
+    eventually().until(() -> one(Boolean.class, copied, order));
+    assertThat(deadLetters().all())
+        .filteredOn(copy -> Arrays.equals(copy.key(), order.toString().getBytes(UTF_8)))
+        .map(copy -> new String(copy.value(), UTF_8))
+        .containsExactly("erased");
+    GivenErasures.reapply(service);
+    assertThat(database.columnsWith(address)).isEmpty();
+    assertThat(one(String.class, "select state from dead_letter where order_id = ?", order))
+        .isEqualTo("DISCARDED");
+  }
+
+  @Test
+  void deadLetterAndWaitingEmailFromBeforeTheErasureAreErasedWithoutARequest() {
+    PROVIDER.answers(422);
+    pay(event, order);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    suspendSending();
+    UUID waiting = UUID.randomUUID();
+    pay(waiting, UUID.randomUUID());
+    eventually().until(() -> !database.columnsWith(waiting.toString()).isEmpty());
+    ORDERS.erased(order, waiting);
+
+    GivenErasures.reapply(service);
+
+    assertThat(database.columnsWith(address)).isEmpty();
+    assertThat(deadLetterOf(event)).isEqualTo("RESOLVED REJECTED");
+    assertThat(stateOf(event)).isEqualTo("ERASED");
+  }
+
+  @Test
+  void erasingAnotherRecipientStopsTheirEmailButNotThoseOfTheOrder() {
+    suspendSending();
+    request(event, UUID.randomUUID());
+    eventually().until(() -> !database.columnsWith(address).isEmpty());
+
+    post("/erasures", "{\"addresses\":[\"%s\"]}".formatted(address)).expect(200);
+    UUID next = UUID.randomUUID();
+    String follows = "{\"sequence\":2,\"previousEventId\":\"%s\",".formatted(event);
+    records()
+        .value(
+            order.toString(),
+            OrderPaidRecords.json(next, order).replace("{", follows),
+            "id.kabar.OrderPaid.v1");
+    activateSending();
+
+    assertNotMailed();
+    eventually().until(() -> stateOf(next), List.of("ERASED", "SENT")::contains);
+    assertThat(PROVIDER.callsFor(next)).isOne();
+    assertThat(database.columnsWith(address)).isEmpty();
+  }
+
+  @Test
+  void listedEmailIsErasedFromTheInboxAndDeadLettersAndWhenItArrivesLater() {
+    List<UUID> emails = List.of(UUID.randomUUID(), UUID.randomUUID(), UUID.randomUUID());
+    PROVIDER.answers(422);
+    request(event, emails.get(0));
+    eventually()
+        .until(() -> deadLetterOf(event), state -> String.valueOf(state).startsWith("OPEN"));
+    suspendSending();
+    awaitWaiting(request(UUID.randomUUID(), emails.get(1)));
+
+    corrected.addErased(emails);
+    GivenErasures.reapply(service);
+    assertThat(database.columnsWith(address)).isEmpty();
+    awaitWaiting(request(UUID.randomUUID(), emails.get(2)));
+
+    assertThat(database.columnsWith(address)).isEmpty();
+    assertThat(stateOf(event)).isEqualTo("ERASED");
+    assertThat(corrected.isErased(order, null, null)).isFalse();
+  }
+
+  @Test
+  void keptOrdersEmailsLoseTheFormerAddressAndAreStillSent() {
+    PROVIDER.answers(422);
+    pay(event, order);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    suspendSending();
+    UUID waiting = UUID.randomUUID();
+    pay(waiting, order);
+    awaitWaiting(waiting);
+    ORDERS.corrected(order, "right@example.com");
+
+    post("/erasures", "{\"addresses\":[\"%s\"],\"kept\":[\"%s\"]}".formatted(address, order))
+        .expect(200);
+
+    assertThat(database.columnsWith(address)).isEmpty();
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
+    PROVIDER.reset();
+    activateSending();
+    awaitSent(waiting);
+    post("/dead-letters/" + idOf(event) + "/replay", "{}").orFail();
+    awaitSent(event);
+  }
+
+  @Test
+  void repeatedErasureOfAFormerAddressReachesOnlyTheKeptOrders() {
+    PROVIDER.answers(422);
+    pay(event, order);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    suspendSending();
+    UUID waiting = UUID.randomUUID();
+    pay(waiting, order);
+    UUID later = UUID.randomUUID();
+    pay(later, UUID.randomUUID());
+    awaitWaiting(waiting);
+    awaitWaiting(later);
+    ORDERS.corrected(order, "right@example.com");
+    UUID salt = UUID.randomUUID();
+    ORDERS.lists(
+        "erasedFormerAddresses",
+        "{\"salt\":\"%s\",\"digest\":\"%s@kabar.invalid\",\"keptIds\":[\"%s\"]}"
+            .formatted(salt, Sha256.hex((salt + "\n" + address).getBytes(UTF_8)), order));
+
+    GivenErasures.reapply(service);
+
+    assertThat(
+            database.texts(
+                "select event_id from (select event_id, payload from inbox union all select event_id, payload from dead_letter) e where position('%s' in payload) > 0"
+                    .formatted(address)))
+        .containsExactly(later.toString());
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
+    PROVIDER.reset();
+    activateSending();
+    awaitSent(waiting);
+    awaitSent(later);
+  }
+
+  @Test
+  void addressIsMaskedInNewReasonsAndInThoseOfOlderVersions() {
+    UUID paid = ORDERS.paid();
+    PROVIDER.answers(422);
+    pay(event, paid);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    String deadLetter = "/dead-letters/" + idOf(event);
+    post(deadLetter + "/discard", "{\"reason\":\"for typed-" + address + "\"}").orFail();
+    assertThat(database.columnsWith("typed-" + address)).isEmpty();
+    database.execute(
+        """
+        update dead_letter_audit set reason = %1$s where letter_id = %2$s;
+        insert into provider_audit (operator, manual, reason) values ('operator', 'PAUSED', %1$s);
+        update provider set manual_reason = %1$s;
+        insert into resend (event_id, order_id, operator, reason, recipient) values (gen_random_uuid(), '%3$s', 'operator', %1$s, '***')
+        """
+            .formatted("$$for '" + address + "'$$", idOf(event), paid));
+
+    ServiceClient reader = anonymous().as("tamu", "look");
+    for (String path : List.of(deadLetter, "/provider", "/orders/" + paid)) {
+      assertThat(reader.get(path).toString()).contains("for ***@***").doesNotContain(address);
+    }
+    erase();
+    assertThat(database.columnsWith(address)).isEmpty();
+  }
+
+  @Test
+  void rejectsANullOrder() {
+    String request = "{\"addresses\":[\"a@b.example\"],\"orders\":[null]}";
+
+    assertThat(post("/erasures", request).expect(400).text()).contains("orders: must be");
+  }
+
+  private void erase() {
+    post("/erasures", "{\"addresses\":[\"%s\"],\"orders\":[\"%s\"]}".formatted(address, order))
+        .expect(200);
+  }
+
+  private void pay(UUID event, UUID order) {
+    String json = OrderPaidRecords.json(event, order).replace(OrderPaidRecords.ADDRESS, address);
+    records().value(order.toString(), json, "id.kabar.OrderPaid.v1");
+  }
+
+  /** Requests an email about the order, for another recipient than its customer. */
+  private UUID request(UUID event, UUID email) {
+    String fields =
+        """
+        {"emailId":"%s","kind":"receipt","key":"k","otherRecipient":true,"details":{"data":{"note":"%s"}},\
+        """
+            .formatted(email, address);
+    String json = OrderPaidRecords.json(event, order).replace(OrderPaidRecords.ADDRESS, address);
+    records().value(order.toString(), json.replace("{", fields), "id.kabar.EmailRequested.v1");
+    return event;
+  }
+
+  private void awaitWaiting(UUID event) {
+    eventually()
+        .until(
+            () -> one(Boolean.class, "select count(*) = 1 from inbox where event_id = ?", event));
+  }
+
+  private void assertNotMailed() {
+    eventually().until(() -> stateOf(event), List.of("ERASED", "SENT")::contains);
+    assertThat(PROVIDER.callsFor(event)).isZero();
+  }
+
+  private UUID paidBy(String address, int response) {
+    PROVIDER.answers(response);
+    UUID event = UUID.randomUUID();
+    UUID order = UUID.randomUUID();
+    records()
+        .value(
+            order.toString(),
+            OrderPaidRecords.json(event, order).replace(OrderPaidRecords.ADDRESS, address),
+            "id.kabar.OrderPaid.v1");
+    return event;
+  }
+
+  @Test
+  void readerCannotEraseOrSeeAFullAddress() {
+    ServiceClient tamu = anonymous().with("Authorization", "Basic dGFtdTpsb29r"); // tamu:look
+    String deadLetter = "/dead-letters/" + idOf(rejected());
+    assertThat(tamu.get(deadLetter).toString()).contains("s***@");
+    for (Response rejection :
+        List.of(
+            tamu.call("GET", deadLetter + "?full=true", null),
+            tamu.call("POST", "/provider/pause", "{\"reason\":\"x\"}"),
+            tamu.call("POST", "/erasures", "{\"addresses\":[\"a@b\"]}"))) {
+      assertThat(rejection.status()).isEqualTo(403);
+      assertThat(rejection.text()).contains("problems/read-only");
+    }
+  }
+}

@@ -1,0 +1,698 @@
+package id.kabar.notification.operations.support;
+
+import static id.kabar.notification.OrderPaidRecords.ADDRESS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import id.kabar.notification.GivenRequestedEmail;
+import id.kabar.notification.ServiceWithWebhooks;
+import id.kabar.notification.operations.maintenance.Pruning;
+import id.kabar.notification.status.Delay;
+import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.Situations;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.serviceclient.ServiceClient.Response;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.HttpHeaders;
+import tools.jackson.databind.JsonNode;
+
+/** The advice for each email, and its actions as the support role uses them. */
+@Tag("slow")
+class SupportActionsIT extends ServiceWithWebhooks {
+
+  private static final String RIGHT = "siti@neu.example";
+  private static final String NO_SUCH_USER = "550 5.1.1 User unknown";
+  private static final String FULL = "552 5.2.2 Over quota";
+
+  private final UUID order = ORDERS.paid();
+  private final UUID receipt = UUID.randomUUID();
+  private int sequence = 1;
+
+  @Autowired Situations situations;
+  @Autowired Pruning pruning;
+
+  @BeforeAll
+  static void addKind() throws IOException {
+    GivenRequestedEmail.withLowStock(TEMPLATES);
+  }
+
+  @BeforeEach
+  void clearResends() {
+    jdbc.sql("delete from resend").update();
+  }
+
+  @Test
+  void correctionSendsEveryRejectedEmailOfTheCustomerOnceAndInOrder() throws Exception {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    UUID rejected = rejected(request(ADDRESS), "No such user");
+    UUID full = bounce(sent(request(ADDRESS)), FULL);
+    UUID delivered = sent(request(ADDRESS));
+    UUID warehouse = bounce(sent(request(GivenRequestedEmail.WAREHOUSE)), NO_SUCH_USER);
+    UUID unknown = unknown(request(ADDRESS));
+    assertAdvice(
+        receipt,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+    assertAdvice(
+        rejected,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+    assertAdvice(
+        full, "MAILBOX_FULL", "The customer's mailbox is full.", "SEND_AGAIN", "MARK_HANDLED");
+    ORDERS.showsCorrection(order, RIGHT);
+
+    assertThat(inParallel(3, () -> correct().status())).containsOnly(200);
+
+    List<UUID> resends =
+        List.of(replacementOf(receipt), replacementOf(rejected), replacementOf(full));
+    resends.forEach(this::awaitSent);
+    assertThat(
+            PROVIDER.all().stream()
+                .filter(call -> call.getBodyAsString().contains(RIGHT))
+                .sorted(Comparator.comparing(LoggedRequest::getLoggedDate))
+                .map(call -> call.getHeader("Idempotency-Key")))
+        .zipSatisfy(resends, (key, resend) -> assertThat(key).contains(resend.toString()));
+    assertThat(resendsOfOrder()).isEqualTo(3);
+    assertAdvice(receipt, "REPLACED", "Sent again to the corrected address.");
+    assertAdvice(rejected, "REPLACED", "Sent again to the corrected address.");
+    assertThat(List.of(delivered, warehouse, unknown))
+        .map(each -> advice(each).path("situation").asString())
+        .containsExactly("SENT", "ADDRESS_UNKNOWN", "OUTCOME_UNKNOWN");
+    assertThat(plainSteps(receipt))
+        .containsExactly(
+            "Order paid",
+            "Queued",
+            "Accepted by the email provider",
+            "Not delivered: the address does not exist");
+    arrived(unknown).expect(200);
+  }
+
+  @Test
+  void repeatedCorrectionCompletesAFailedOneButDoesNotResendWhatBouncedAgain() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    ORDERS.failsForEventsOf(order);
+    assertThat(correct().expect(503).text()).contains("corrected, but nothing was sent again");
+    ORDERS.showsCorrection(order, RIGHT);
+    assertAdvice(
+        receipt,
+        "ADDRESS_UNKNOWN",
+        "It did not reach the old address, and has not been sent to the corrected one yet.",
+        "SEND_AGAIN",
+        "MARK_HANDLED");
+
+    correct().expect(200);
+    UUID second = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
+    correct().expect(200);
+
+    assertThat(resendsOfOrder()).isOne();
+    assertAdvice(
+        second,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+    ORDERS.showsCorrection(order, "siti@third.example");
+    correct().expect(200);
+    assertThat(bodyOf(awaited(replacementOf(second)))).contains("siti@third.example");
+  }
+
+  @Test
+  void emailThatIsRejectedDuringACorrectionCanBeSentAgain() {
+    correctDuringRejectionOfReceipt();
+    assertAdvice(
+        receipt,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist, but that may concern only the old address; send it again to try the corrected one.",
+        "SEND_AGAIN",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+
+    sendAgain(receipt, UUID.randomUUID(), "").expect(200);
+
+    UUID second = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
+    assertThat(bodyOf(second)).contains(RIGHT);
+    assertAdvice(receipt, "REPLACED", "Sent again to the corrected address.");
+    assertAdvice(
+        second,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+  }
+
+  @Test
+  void enteringTheAddressAgainSendsWhatWasRejectedDuringTheCorrectionOnce() {
+    correctDuringRejectionOfReceipt();
+
+    correct().expect(200);
+    correct().expect(200);
+
+    assertThat(resendsOfOrder()).isOne();
+    assertThat(bodyOf(awaited(replacementOf(receipt)))).contains(RIGHT);
+  }
+
+  @Test
+  void optOutOffersOnlyHandledAndNoCorrectionResendsIt() {
+    bounce(sentReceipt(), "550 The recipient has unsubscribed");
+    ORDERS.showsCorrection(order, RIGHT);
+
+    correct().expect(200);
+
+    assertThat(resendsOfOrder()).isZero();
+    assertAdvice(
+        receipt,
+        "UNSUBSCRIBED",
+        "The customer has unsubscribed, so the email provider did not send it.",
+        "MARK_HANDLED");
+    handled(receipt).expect(200);
+    assertThat(advice(receipt).required("actions")).isEmpty();
+  }
+
+  @Test
+  void limitStopsAllEmailsOfACorrectionOrNone() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    UUID second = bounce(sent(request(ADDRESS)), NO_SUCH_USER);
+    ORDERS.showsCorrection(order, RIGHT);
+    jdbc.sql(
+            "insert into resend select gen_random_uuid(), ?, now(), 'o', 'r', 'x', gen_random_uuid() from generate_series(1, 100)")
+        .param(UUID.randomUUID())
+        .update();
+
+    assertThat(correct().expect(429).text())
+        .contains("nothing was sent again", "per-hour")
+        .doesNotContain("resent");
+    assertThat(resendsOfOrder()).isZero();
+
+    jdbc.sql(
+            "delete from resend where event_id in (select event_id from resend limit 1); delete from replay_request")
+        .update();
+    correct().expect(200);
+    List.of(receipt, second).forEach(each -> awaitSent(replacementOf(each)));
+    clearResends();
+  }
+
+  @Test
+  void fullMailboxGetsOneResendFromSeveralPeopleAndOnlyThatOneCanFailAgain() throws Exception {
+    bounce(sentReceipt(), FULL);
+
+    assertThat(inParallel(3, () -> sendAgain(receipt, UUID.randomUUID(), "").status()))
+        .containsExactlyInAnyOrder(200, 409, 409);
+
+    UUID second = awaited(replacementOf(receipt));
+    sendAgain(receipt, second, "").expect(200);
+    assertThat(resendsOfOrder()).isOne();
+    assertAdvice(receipt, "REPLACED", "Sent again to the same address.");
+    assertThat(deadLetterOf(receipt)).startsWith("RESOLVED");
+    bounce(second, FULL);
+    assertAdvice(
+        second, "MAILBOX_FULL", "The customer's mailbox is full.", "SEND_AGAIN", "MARK_HANDLED");
+    assertThat(sendAgain(second, UUID.randomUUID(), "").expect(429).text())
+        .contains("sent again less than a minute ago");
+  }
+
+  @Test
+  void rejectedEmailIsReplayedOnceEvenIfTheRequestIsRetriedMuchLater() throws Exception {
+    rejectedReceipt();
+    UUID key = UUID.randomUUID();
+
+    assertThat(inParallel(3, () -> sendAgain(receipt, key, "").status())).containsOnly(200);
+    awaitSent(receipt);
+    sendAgain(receipt, UUID.randomUUID(), "").expect(429);
+    jdbc.sql("update replay_request set at = now() - interval '2 hours'").update();
+    sendAgain(receipt, key, "").expect(200);
+
+    assertThat(PROVIDER.callsFor(receipt)).isOne();
+    assertThat(resendsOfOrder()).isZero();
+    assertThat(audit(receipt)).containsExactly("agent REPLAY");
+    assertThat(plainSteps(receipt)).contains("Sent again by agent");
+    assertThat(support().call("POST", "/dead-letters/" + idOf(receipt) + "/replay", "{}").status())
+        .isEqualTo(403);
+  }
+
+  @Test
+  void unknownOutcomeIsClosedAsArrived() throws Exception {
+    sentReceipt();
+    UUID unknown = unknown(request(ADDRESS));
+    assertAdvice(
+        unknown,
+        "OUTCOME_UNKNOWN",
+        "It may have arrived; check with the customer or the email provider.",
+        "CONFIRM_ARRIVED",
+        "SEND_AGAIN");
+    assertThat(get("/orders/" + order).toString())
+        .contains("may have arrived")
+        .doesNotContain("failed");
+
+    assertThat(inParallel(2, () -> arrived(unknown).status())).containsOnly(200);
+
+    assertAdvice(unknown, "ARRIVED", "agent confirmed that it arrived.", "SEND_AGAIN");
+    assertThat(audit(unknown)).containsExactly("agent ARRIVED");
+    assertThat(deadLetterOf(unknown)).isEqualTo("RESOLVED OUTCOME_UNKNOWN");
+    assertThat(one(String.class, "select status from expected_event_status(?)", unknown))
+        .isEqualTo("SENT");
+    assertThat(plainSteps(unknown))
+        .endsWith("Confirmed as arrived by agent")
+        .noneMatch(step -> step.startsWith("Accepted"));
+    sent(request(ADDRESS));
+    assertThat(PROVIDER.callsFor(unknown)).isZero();
+  }
+
+  @Test
+  void unknownOutcomeIsSentAgainOnlyAfterTheWarning() {
+    sentReceipt();
+    UUID validKey = unknown(request(ADDRESS));
+    UUID expiredKey = unknown(request(ADDRESS));
+    jdbc.sql(
+            "update processed_event set unknown_since = now() - interval '2 days' where event_id = ?")
+        .param(expiredKey)
+        .update();
+
+    for (UUID email : List.of(validKey, expiredKey)) {
+      assertThat(sendAgain(email, UUID.randomUUID(), "").expect(409).text())
+          .contains("may-have-arrived");
+      sendAgain(email, UUID.randomUUID(), ",\"acceptDuplicate\":true").expect(200);
+    }
+
+    awaitSent(replacementOf(validKey));
+    awaitSent(expiredKey);
+    assertThat(advice(validKey).required("mayHaveArrived").asBoolean()).isTrue();
+    assertThat(resendsOfOrder()).isOne();
+  }
+
+  @Test
+  void redirectedEmailNeverReturnsToTheOldAddress() {
+    sentReceipt();
+    UUID first = bounce(sent(request(GivenRequestedEmail.WAREHOUSE)), NO_SUCH_USER);
+    sendAgain(first, UUID.randomUUID(), ",\"to\":\"gudang2@toko.example\"").expect(200);
+    UUID second = bounce(awaited(replacementOf(first)), FULL);
+
+    assertAdvice(first, "REPLACED", "Sent again to the corrected address.");
+    assertAdvice(
+        second,
+        "MAILBOX_FULL",
+        "The recipient's mailbox is full.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+    assertThat(sendAgain(second, UUID.randomUUID(), "").expect(409).text())
+        .contains("recipient-unknown");
+  }
+
+  @Test
+  void correctionLeavesOutAnEmailThatBouncedAtAOneOffAddress() {
+    sendAgain(sentReceipt(), UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
+    UUID redirected = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
+    ORDERS.showsCorrection(order, RIGHT);
+
+    correct().expect(200);
+
+    assertThat(resendsOfOrder()).isOne();
+    assertAdvice(
+        redirected,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "MARK_HANDLED");
+    assertThat(advice(redirected).required("redirected").asBoolean()).isTrue();
+  }
+
+  @Test
+  void oneOffAddressIsNotCalledACorrection() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+
+    sendAgain(receipt, UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
+
+    awaitSent(replacementOf(receipt));
+    assertAdvice(
+        receipt, "REPLACED", "Sent again to k***@kerja.example, an address for this email only.");
+  }
+
+  @Test
+  void olderVersionsResendNeedsItsAddressAgainEvenIfTheMaskedFormIsTheCustomers() {
+    String similar = ADDRESS.replace("@", "2@");
+    sendAgain(sentReceipt(), UUID.randomUUID(), ",\"to\":\"" + similar + "\"").expect(200);
+    UUID second = bounce(awaited(replacementOf(receipt)), FULL);
+    jdbc.sql("update resend set redirected = null, at = at - interval '2 minutes'").update();
+
+    assertThat(sendAgain(second, UUID.randomUUID(), "").expect(409).text())
+        .contains("recipient-unknown");
+  }
+
+  @Test
+  void replacedEmailStaysReplacedAfterTheLedgersRetention() {
+    rejectedReceipt();
+    ORDERS.showsCorrection(order, RIGHT);
+    correct().expect(200);
+    awaitSent(replacementOf(receipt));
+
+    pruneLedgerOfOrder();
+
+    assertThat(advice(receipt).path("situation").asString()).isEqualTo("REPLACED");
+    jdbc.sql("delete from dead_letter where order_id = ?").param(order).update();
+    pruneLedgerOfOrder();
+    assertThat(resendsOfOrder()).isZero();
+  }
+
+  @Test
+  void bouncedResendAndCopyAreNotTakenForTheReceiptAfterTheLedgersRetention() {
+    sendAgain(sentReceipt(), UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
+    UUID redirected = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
+    UUID copy = bounce(sent(request(ADDRESS)), NO_SUCH_USER);
+    jdbc.sql("update processed_event set copy_of = ? where event_id = ?")
+        .params(receipt, copy)
+        .update();
+
+    pruneLedgerOfOrder();
+
+    assertThat(stateOf(receipt)).isEqualTo("ABSENT");
+    assertThat(List.of(advice(redirected).path("redirected"), advice(copy).path("copyOf")))
+        .map(value -> value.asString(""))
+        .containsExactly("true", receipt.toString());
+  }
+
+  @Test
+  void resendToTheSameAddressCanBeReplayed() {
+    sendAgain(bounce(sentReceipt(), FULL), UUID.randomUUID(), "").expect(200);
+    UUID second = bounce(awaited(replacementOf(receipt)), FULL);
+
+    post("/dead-letters/" + idOf(second) + "/replay", "{}").expect(200);
+
+    assertThat(bodyOf(awaited(replacementOf(second)))).contains(ADDRESS);
+  }
+
+  @Test
+  void confirmedArrivalOutlivesItsDeadLetter() {
+    sentReceipt();
+    UUID unknown = unknown(request(ADDRESS));
+    arrived(unknown).expect(200);
+
+    jdbc.sql("delete from dead_letter where event_id = ?").param(unknown).update();
+
+    assertAdvice(unknown, "ARRIVED", "agent confirmed that it arrived.", "SEND_AGAIN");
+    assertThat(plainSteps(unknown)).noneMatch(step -> step.startsWith("Accepted"));
+  }
+
+  @Test
+  void emailWithExpiredAttachmentsOffersNothingAndIsLeftOutOfACorrection() {
+    sentReceipt();
+    GivenRequestedEmail invoice = request(ADDRESS);
+    bounce(sent(invoice), NO_SUCH_USER);
+    invoice.attach("invoice.csv", false);
+    ORDERS.requested(invoice);
+    ORDERS.showsCorrection(order, RIGHT);
+
+    correct().expect(200);
+
+    assertThat(resendsOfOrder()).isZero();
+    assertThat(advice(invoice.eventId).path("summary").asString())
+        .contains("attachments have expired");
+    assertThat(advice(invoice.eventId).path("actions")).hasToString("[\"MARK_HANDLED\"]");
+    assertThat(sendAgain(invoice.eventId, UUID.randomUUID(), "").expect(409).text())
+        .contains("attachment-expired");
+  }
+
+  @Test
+  void emailThatWaitsForTemplatesOrAPauseOffersNothing() {
+    sentReceipt();
+    GivenRequestedEmail email = GivenRequestedEmail.ofOrder(order, "no-templates", "k", ADDRESS);
+    awaitDeadLetter(publish(email), "OPEN UNEXPECTED");
+
+    assertAdvice(
+        email.eventId,
+        "TEMPLATES_MISSING",
+        "Its kind or brand is misspelt or has no working templates; it is sent as soon as the shop adds them.");
+    assertThat(get("/orders/" + order).path("verdict").asString())
+        .contains("waiting for its templates")
+        .doesNotContain("failed");
+    assertThat(sendAgain(email.eventId, UUID.randomUUID(), "").expect(409).text())
+        .contains("email-under-way");
+    operator().post("/dead-letters/" + idOf(email.eventId) + "/discard", Map.of("reason", "test"));
+
+    operator().post("/provider/pause", Map.of("reason", "maintenance"));
+    UUID paused = publish(request(ADDRESS));
+    eventually()
+        .until(
+            () -> advice(paused).path("summary").asString(), Waits.sentence(Delay.PAUSE)::equals);
+    operator().post("/provider/resume", Map.of("reason", "done"));
+    awaitSent(paused);
+  }
+
+  @Test
+  void bounceThatAnOlderVersionLeftOpenIsClosed() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+
+    jdbc.sql("insert into resend values (gen_random_uuid(), ?, now(), 'o', 'r', 'x', ?)")
+        .params(order, receipt)
+        .update();
+
+    awaitDeadLetter(receipt, "RESOLVED BOUNCED");
+  }
+
+  @Test
+  void resendReplacesOnlyItsOwnEmailEvenAfterTheLedgerWasPruned() {
+    UUID ofOtherOrder = UUID.randomUUID();
+    paidOrder(ofOtherOrder);
+    awaitSent(ofOtherOrder);
+    bounce(sentReceipt(), FULL);
+    jdbc.sql("delete from processed_event where event_id = ?").param(receipt).update();
+    UUID key = UUID.randomUUID();
+
+    sendAgain(receipt, key, "").expect(200);
+
+    awaitSent(key);
+    assertAdvice(receipt, "REPLACED", "Sent again to the same address.");
+    assertThat(situations.of(List.of(ofOtherOrder, key)).values())
+        .extracting(Situations.Current::situation)
+        .containsExactly(Situation.SENT, Situation.SENT);
+  }
+
+  @Test
+  void handledEmailKeepsItsReasonAndIsLeftOutOfACorrection() throws Exception {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    UUID rejected = rejected(request(ADDRESS), "No such user");
+
+    for (UUID email : List.of(receipt, rejected)) {
+      assertThat(inParallel(2, () -> handled(email).status())).containsOnly(200);
+      assertAdvice(
+          email,
+          "DISCARDED",
+          "This address does not exist; the email was marked as handled, so nothing is left to do.",
+          "SEND_AGAIN");
+      assertThat(audit(email)).containsExactly("agent DISCARD");
+    }
+
+    ORDERS.showsCorrection(order, RIGHT);
+    correct().expect(200);
+    assertThat(resendsOfOrder()).isZero();
+  }
+
+  @Test
+  void onlyAnEmailThatWasCertainlyRejectedCanBeHandled() {
+    sentReceipt();
+    UUID unknown = unknown(request(ADDRESS));
+    UUID inDoubt = rejected(request(ADDRESS), "No such user");
+    jdbc.sql("update processed_event set unknown_since = now() where event_id = ?")
+        .param(inDoubt)
+        .update();
+    UUID broken = rejected(request(ADDRESS), "No such user");
+    jdbc.sql("update dead_letter set cause = 'UNEXPECTED' where event_id = ?")
+        .param(broken)
+        .update();
+
+    for (UUID email : List.of(receipt, unknown, inDoubt, broken)) {
+      assertThat(handled(email).expect(409).text()).contains("cannot-be-handled");
+    }
+    handled(UUID.randomUUID()).expect(404);
+
+    for (UUID email : List.of(unknown, inDoubt, broken)) {
+      assertThat(deadLetterOf(email)).startsWith("OPEN");
+      operator().post("/dead-letters/" + idOf(email) + "/discard", Map.of("reason", "test"));
+    }
+  }
+
+  @Test
+  void rejectsInvalidRequests() {
+    rejectedReceipt();
+    String path = "/orders/" + order + "/emails/" + receipt;
+
+    assertThat(post(path + "/send-again", "{}").expect(400).text()).contains("key: required");
+    assertThat(sendAgain(receipt, receipt, "").expect(409).text()).contains("key-taken");
+    sendAgain(receipt, UUID.randomUUID(), ",\"to\":\"siti\"").expect(400);
+    sendAgain(UUID.randomUUID(), UUID.randomUUID(), "").expect(404);
+    arrived(UUID.randomUUID()).expect(404);
+    assertThat(arrived(receipt).expect(409).text()).contains("outcome-not-unknown");
+    assertThat(deadLetterOf(receipt)).isEqualTo("OPEN REJECTED");
+  }
+
+  private void pruneLedgerOfOrder() {
+    jdbc.sql(
+            """
+            update resend set at = at - interval '50 days' where order_id = :order;
+            update processed_event
+            set sent_at = sent_at - interval '50 days', last_failed_at = last_failed_at - interval '50 days'
+            where order_id = :order
+            """)
+        .param("order", order)
+        .update();
+    pruning.pruneLedger(Duration.ZERO);
+  }
+
+  private UUID sentReceipt() {
+    records().paid(receipt, order);
+    return awaited(receipt);
+  }
+
+  private void correctDuringRejectionOfReceipt() {
+    PROVIDER.answers(422, "No such user");
+    PROVIDER.holdResponses();
+    records().paid(receipt, order);
+    eventually().until(() -> PROVIDER.callsFor(receipt) == 1);
+    ORDERS.showsCorrection(order, RIGHT);
+    PROVIDER.releaseResponses();
+    awaitDeadLetter(receipt, "OPEN REJECTED");
+    PROVIDER.reset();
+  }
+
+  private void rejectedReceipt() {
+    PROVIDER.answers(422);
+    records().paid(receipt, order);
+    awaitDeadLetter(receipt, "OPEN REJECTED");
+    PROVIDER.reset();
+  }
+
+  private GivenRequestedEmail request(String to) {
+    GivenRequestedEmail email =
+        GivenRequestedEmail.ofOrder(order, "low-stock", "k" + UUID.randomUUID(), to);
+    email.event.put("sequence", ++sequence).put("previousEventId", receipt.toString());
+    return email;
+  }
+
+  private UUID publish(GivenRequestedEmail email) {
+    ORDERS.requested(email);
+    email.publishTo(records());
+    return email.eventId;
+  }
+
+  private UUID sent(GivenRequestedEmail email) {
+    return awaited(publish(email));
+  }
+
+  private UUID awaited(UUID email) {
+    awaitSent(email);
+    return email;
+  }
+
+  private UUID rejected(GivenRequestedEmail email, String response) {
+    PROVIDER.answers(422, response);
+    publish(email);
+    eventually().until(() -> deadLetterOf(email.eventId).startsWith("OPEN"));
+    PROVIDER.reset();
+    return email.eventId;
+  }
+
+  private UUID unknown(GivenRequestedEmail email) {
+    return rejected(email, "This Idempotency-Key was already used with another body.");
+  }
+
+  private UUID bounce(UUID email, String reply) {
+    String body =
+        """
+        {"type":"email.bounced","created_at":"%s","data":{"email_id":"%s",
+         "bounce":{"type":"Permanent","subType":"General","diagnosticCode":["smtp; %s"]}}}"""
+            .formatted(Instant.now(), messageOf(email), reply);
+    assertThat(report("bounce" + email, Instant.now(), body, "a2FiYXI=")).isEqualTo(204);
+    return email;
+  }
+
+  private ServiceClient support() {
+    return anonymous()
+        .with("Authorization", "Basic " + HttpHeaders.encodeBasicAuth("agent", "secret", null));
+  }
+
+  private Response correct() {
+    return support()
+        .call(
+            "POST",
+            "/orders/" + order + "/corrections",
+            "{\"to\":\"%s\",\"sendFailed\":true}".formatted(RIGHT));
+  }
+
+  private Response sendAgain(UUID email, UUID key, String fields) {
+    return support()
+        .call(
+            "POST",
+            "/orders/" + order + "/emails/" + email + "/send-again",
+            "{\"key\":\"%s\"%s}".formatted(key, fields));
+  }
+
+  private Response handled(UUID email) {
+    return support().call("POST", "/orders/" + order + "/emails/" + email + "/handled", "{}");
+  }
+
+  private Response arrived(UUID email) {
+    return support().call("POST", "/orders/" + order + "/emails/" + email + "/arrived", "{}");
+  }
+
+  private JsonNode advice(UUID email) {
+    return get("/orders/" + order)
+        .path("emails")
+        .valueStream()
+        .filter(each -> each.path("id").asString("").equals(email.toString()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void assertAdvice(UUID email, String situation, String summary, String... actions) {
+    JsonNode advice = advice(email);
+    assertThat(advice.path("situation").asString()).isEqualTo(situation);
+    assertThat(advice.path("summary").asString()).isEqualTo(summary);
+    assertThat(advice.path("actions").valueStream().map(JsonNode::asString))
+        .containsExactly(actions);
+    assertThat(situations.of(List.of(email)).get(email).situation()).hasToString(situation);
+  }
+
+  private UUID replacementOf(UUID email) {
+    return UUID.fromString(advice(email).required("replacedBy").asString());
+  }
+
+  private List<String> plainSteps(UUID email) {
+    return get("/orders/" + order)
+        .path("steps")
+        .valueStream()
+        .filter(
+            step ->
+                step.hasNonNull("plain")
+                    && step.path("email").asString("").equals(email.toString()))
+        .map(step -> step.path("plain").asString())
+        .toList();
+  }
+
+  private String bodyOf(UUID email) {
+    return PROVIDER.callsOf(email).getFirst().getBodyAsString();
+  }
+
+  private int resendsOfOrder() {
+    return one(Integer.class, "select count(*) from resend where order_id = ?", order);
+  }
+
+  private List<String> audit(UUID email) {
+    return jdbc.sql("select operator || ' ' || action from dead_letter_audit where letter_id = ?")
+        .param(idOf(email))
+        .query(String.class)
+        .list();
+  }
+}

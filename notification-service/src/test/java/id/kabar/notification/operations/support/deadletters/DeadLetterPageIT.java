@@ -1,0 +1,268 @@
+package id.kabar.notification.operations.support.deadletters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.OrderPaidRecords;
+import id.kabar.notification.RunningService;
+import id.kabar.testservers.Browser;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
+
+/** The dead-letter page in a browser. */
+@Tag("slow")
+class DeadLetterPageIT extends RunningService {
+
+  @RegisterExtension static final Browser browser = new Browser();
+
+  @BeforeEach
+  void closeEarlierDeadLetters() {
+    jdbc.sql("update dead_letter set state = 'DISCARDED', settled_at = now() where state = 'OPEN'")
+        .update();
+    jdbc.sql("update replay_job set ended_at = now() - interval '1 h' where ended_at is not null")
+        .update();
+  }
+
+  @AfterEach
+  void consoleShowsNoError() {
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void countsAndListsDeadLettersWithTheirHistory() {
+    List<UUID> events = rejected(3);
+    open();
+    assertThat(browser.text("#waiting")).isEqualTo("3 open: 3 rejected");
+    assertThat(browser.isVisible("main .main, #filter")).isFalse();
+    assertThat(browser.all("#letters tr")).hasSize(3);
+    assertThat(browser.text("#letters tr"))
+        .contains("s***@pelanggan.example", "No automatic retry");
+
+    long id = idOf(events.getFirst());
+    browser.click("#letter-%s button".formatted(id));
+    browser.shows("#letter-body", "Attempt 1: HTTP 422");
+    assertThat(browser.text("#letter-body"))
+        .contains("s***@pelanggan.example")
+        .doesNotContain(OrderPaidRecords.ADDRESS, "partition");
+
+    browser.click("#letter-full");
+    browser.shows("#letter-body", OrderPaidRecords.ADDRESS);
+    assertThat(get("/dead-letters/" + id).toString()).contains("\"action\":\"SHOW\"");
+  }
+
+  @Test
+  void replaysAfterConfirmation() {
+    UUID event = rejected(1).getFirst();
+    open();
+    browser.click("#letter-%s button".formatted(idOf(event)));
+    browser.click("#letter-replay");
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
+    browser.click("#act-do");
+    browser.shows("#notice", "is queued for sending");
+    awaitDeadLetter(event, "RESOLVED REJECTED");
+    eventually().until(() -> browser.text("#waiting").equals("No open dead letters"));
+  }
+
+  @Test
+  void unreadableDeadLetterIsNotShownAsQueued() {
+    records().value("key", "poison", "id.kabar.OrderPaid.v1");
+    String open = "select coalesce(max(id), 0) from dead_letter where state = 'OPEN'";
+    long id = eventually().until(() -> one(Long.class, open), deadLetter -> deadLetter > 0);
+    open();
+    browser.click("#letter-%s button".formatted(id));
+    browser.click("#letter-replay");
+    browser.click("#act-do");
+    browser.shows("#notice", "Dead letter %s is still open: not a JSON object".formatted(id));
+  }
+
+  @Test
+  void replaysByFilterAndShowsTheProgress() {
+    List<UUID> events = rejected(4);
+    jdbc.sql("update dead_letter set replays = 5 where event_id = ?").param(events.get(3)).update();
+    open();
+    browser.click("#filters summary");
+    browser.click("[name=cause] [value=REJECTED]");
+    browser.shows("#filters summary", "active");
+    browser.click("#replay-all");
+    browser.shows(
+        "#act-text", "3 of 4 open dead letters with the cause “Rejected” will be replayed.");
+    browser.shows("#act-refusals", "1 skipped: too many replays");
+    browser.click("#act-do");
+    browser.shows("#jobs", "4 of 4 dead letters, 1 skipped, done");
+    events.subList(0, 3).forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
+  }
+
+  @Test
+  void worksWithTheKeyboardAlone() {
+    List<UUID> events = rejected(2);
+    open();
+    browser.tabTo("#letter-%s button".formatted(idOf(events.getFirst())));
+    browser.press(Keys.ENTER);
+    browser.shows("#letter-title", "Dead letter " + idOf(events.getFirst()));
+    browser.press(Keys.ESCAPE);
+    eventually().until(() -> !browser.is("document.getElementById('letter').open"));
+
+    browser.tabTo("#discard-all");
+    browser.press(Keys.ENTER);
+    browser.shows("#act-text", "2 open dead letters will be discarded.");
+    UUID unconfirmed = rejected();
+    browser.tabTo("#act-reason");
+    browser.press(Keys.ENTER); // without a reason nothing happens
+    assertThat(deadLetterOf(events.getFirst())).isEqualTo("OPEN REJECTED");
+    browser.press("customers were called", Keys.ENTER);
+    browser.shows("#notice", "2 dead letters discarded.");
+    assertThat(deadLetterOf(unconfirmed)).isEqualTo("OPEN REJECTED");
+    assertThat(events)
+        .allSatisfy(event -> assertThat(deadLetterOf(event)).isEqualTo("DISCARDED REJECTED"));
+  }
+
+  @Test
+  void selectedUnknownOutcomesAreClosedAsArrivedAndNoActionIsSuggested() throws IOException {
+    rejected();
+    List<UUID> events =
+        Stream.generate(() -> UnknownOutcomesIT.recoveredRow(records())).limit(3).toList();
+    events.forEach(event -> awaitDeadLetter(event, "OPEN OUTCOME_UNKNOWN"));
+    browser.size(360, 1200);
+    open();
+
+    browser.shows(
+        "#letter-" + idOf(events.getFirst()),
+        "<"
+            + events.getFirst()
+            + "@kabar.id> together with the recipient, because all recipients of a message share it · Row of");
+    assertThat(browser.all("#letters .check:not([hidden])")).hasSize(3);
+    assertThat(browser.isVisible("main .main")).isFalse();
+    assertThat(browser.fitsTheWidth()).isTrue();
+    browser.assertAccessible("unknown-outcomes-phone");
+    browser.click("#letter-%s input".formatted(idOf(events.get(0))));
+    browser.click("#letter-%s input".formatted(idOf(events.get(2))));
+    browser.click("#arrived");
+    browser.click("#act-do");
+
+    browser.shows("#notice", "2 of 2 emails recorded as arrived.");
+    assertThat(events).map(this::stateOf).containsExactly("SENT", "UNSENT", "SENT");
+    browser.click("#letter-%s button".formatted(idOf(events.get(1))));
+    browser.shows("#letter-body", "<" + events.get(1) + "@kabar.id>");
+    assertThat(browser.isVisible("#letter .main")).isFalse();
+  }
+
+  @Test
+  void onlyAClosedRejectionIsCalledHandled() {
+    UUID other = rejected();
+    jdbc.sql("update dead_letter set cause = 'UNEXPECTED' where state = 'OPEN'").update();
+    UUID wrongAddress = rejected();
+    for (UUID event : List.of(other, wrongAddress)) {
+      operator().post("/dead-letters/" + idOf(event) + "/discard", Map.of("reason", "called"));
+    }
+    open();
+
+    browser.click("#filters summary");
+    browser.click("[name=state] [value=DISCARDED]");
+
+    browser.shows("#letter-%s .state".formatted(idOf(other)), "Discarded");
+    assertThat(browser.text("#letter-%s .state".formatted(idOf(wrongAddress))))
+        .isEqualTo("Handled");
+    browser.click("#letter-%s button".formatted(idOf(wrongAddress)));
+    browser.shows("#letter-body", "operator marked it as handled: called");
+    assertThat(browser.text("#letter-body")).doesNotContainIgnoringCase("discarded");
+  }
+
+  @Test
+  void fitsAPhone() {
+    List<UUID> events = rejected(3);
+    browser.size(360, 740);
+    open();
+    assertThat(browser.all("#letters tr")).hasSize(3);
+    assertThat(browser.fitsTheWidth()).isTrue();
+    browser.click("#letter-%s button".formatted(idOf(events.getFirst())));
+    browser.shows("#letter-body", "HTTP 422");
+    assertThat(browser.fitsTheWidth()).isTrue();
+  }
+
+  @Test
+  void showsAProblemAsText() {
+    UUID event = rejected(1).getFirst();
+    open();
+    browser.click("#letter-%s button".formatted(idOf(event)));
+    browser.click("#letter-replay");
+    jdbc.sql("update dead_letter set state = 'DISCARDED', settled_at = now()").update();
+    browser.click("#act-do");
+    browser.shows("#act-problem", "already resolved or discarded");
+    assertThat(browser.errors()).singleElement().asString().contains("409");
+  }
+
+  @Test
+  void listsAndFiltersByOrderNumber() {
+    rejected();
+    UUID event = UUID.randomUUID();
+    UUID order = ORDERS.paid();
+    PROVIDER.answers(422);
+    records()
+        .value(
+            order.toString(),
+            OrderPaidRecords.json(event, order)
+                .replaceFirst("\\{", "{\"orderNumber\":\"INV/" + order + "\","),
+            "id.kabar.OrderPaid.v1");
+    awaitDeadLetter(event, "OPEN REJECTED");
+    open();
+
+    browser.click("#filters summary");
+    browser.find("[name=orderId]").sendKeys("INV/" + order, Keys.TAB);
+
+    eventually().until(() -> browser.all("#letters tr").size() == 1);
+    assertThat(browser.text("#letters .order a")).isEqualTo("INV/" + order);
+  }
+
+  @Test
+  void oneDecisionCoversOnlyTheShopsCopies() {
+    List<UUID> events = rejected(2);
+    jdbc.sql("update processed_event set copy_of = ? where event_id = ?").params(events).update();
+    open();
+
+    browser.click("#filters summary");
+    browser.find("[name=copies]").sendKeys("Only", Keys.TAB);
+
+    eventually().until(() -> browser.all("#letters tr").size() == 1);
+    browser.shows("#letter-" + idOf(events.getLast()), "shop’s copy");
+    browser.click("#discard-all");
+    browser.shows("#act-text", "1 open dead letter among the shop’s copies will be discarded.");
+  }
+
+  @Test
+  void aReaderIsOfferedNoAction() {
+    long id = idOf(rejected());
+
+    browser.open("http://localhost:" + port + "/dead-letters/#" + id, "tamu", "look");
+
+    browser.shows("#letter-body", "HTTP 422");
+    assertThat(
+            browser.isVisible(
+                "#replay-all, #discard-all, #letter-full, #letter-replay, #letter-discard"))
+        .isFalse();
+  }
+
+  @Test
+  void axeCoreReportsNothing() throws IOException {
+    long id = idOf(rejected(2).getFirst());
+    open();
+    browser.assertAccessible("dead-letters");
+    browser.size(360, 1200);
+    browser.assertAccessible("dead-letters-phone");
+    browser.click("#letter-%s button".formatted(id));
+    browser.shows("#letter-body", "HTTP 422");
+    browser.assertAccessible("dead-letter");
+  }
+
+  private void open() {
+    browser.open("http://localhost:%s/dead-letters/".formatted(port), "operator", "secret");
+    browser.shows("#waiting", "open");
+  }
+}
