@@ -16,9 +16,9 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
-import id.kabar.notification.attachment.GivenFiles;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.attachment.GivenFiles;
 import java.io.Closeable;
 import java.time.Instant;
 import java.util.ArrayList;

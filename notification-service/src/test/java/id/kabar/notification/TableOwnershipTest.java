@@ -40,7 +40,7 @@ class TableOwnershipTest {
           delete from (processed_event|dead_letter); operations/maintenance
           (update|delete from) dead_letter_audit;    operations/erasure
           (insert into|update) incident;             operations/alerts
-          operator_session;                          operator
+          operator_session;                          web
           """)
   void onlyThesePackagesContainTheStatement(String statement, String packages) throws IOException {
     Pattern pattern = Pattern.compile("(?i)\\b" + statement.replace(" ", "\\s+") + "\\b");

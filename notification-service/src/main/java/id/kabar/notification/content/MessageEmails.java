@@ -2,13 +2,13 @@ package id.kabar.notification.content;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.attachment.Downloads;
-import id.kabar.notification.attachment.Message;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.StoredEvent;
+import id.kabar.notification.orderservice.attachment.Downloads;
+import id.kabar.notification.orderservice.attachment.Message;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;

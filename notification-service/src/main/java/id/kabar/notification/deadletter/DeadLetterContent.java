@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
-import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.web.MaskedAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Base64;

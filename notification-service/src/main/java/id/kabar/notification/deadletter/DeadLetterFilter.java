@@ -1,8 +1,8 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.event.KnownKinds;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.web.Problems;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package id.kabar.notification.inbox;
 
 import static java.util.stream.Collectors.toSet;
 
-import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
+import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.conversion.SenderForm;

@@ -3,7 +3,7 @@ package id.kabar.notification.orderservice;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.web.MaskedAddress;
 import id.kabar.support.addresses.Reasons;
 import java.time.Instant;
 import java.util.List;

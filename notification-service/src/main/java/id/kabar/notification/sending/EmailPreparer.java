@@ -1,12 +1,12 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.attachment.Download;
-import id.kabar.notification.attachment.Downloads;
-import id.kabar.notification.attachment.RequestAttachments;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.orderservice.attachment.Download;
+import id.kabar.notification.orderservice.attachment.Downloads;
+import id.kabar.notification.orderservice.attachment.RequestAttachments;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.ContentIds;
 import id.kabar.notification.provider.Email;

@@ -1,8 +1,8 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
 import java.util.ArrayList;

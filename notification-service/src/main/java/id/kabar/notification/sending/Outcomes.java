@@ -1,6 +1,5 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.attachment.Download;
 import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
@@ -12,6 +11,7 @@ import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.orderservice.AddressInDoubt;
 import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.attachment.Download;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.conversion.NotConvertible;
 import id.kabar.notification.provider.conversion.SenderForm;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 
-import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.GivenSettings;

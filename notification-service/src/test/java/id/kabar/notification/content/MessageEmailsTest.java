@@ -8,8 +8,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.attachment.Downloads;
-import id.kabar.notification.attachment.Message;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
@@ -17,6 +15,8 @@ import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.attachment.Downloads;
+import id.kabar.notification.orderservice.attachment.Message;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.conversion.SenderForm;

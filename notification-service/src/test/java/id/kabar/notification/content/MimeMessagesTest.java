@@ -7,8 +7,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.attachment.Downloads;
-import id.kabar.notification.attachment.Message;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
@@ -16,6 +14,8 @@ import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.orderservice.attachment.Downloads;
+import id.kabar.notification.orderservice.attachment.Message;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.conversion.SenderForm;

@@ -3,7 +3,7 @@ package id.kabar.notification.deadletter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.web.MaskedAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -10,8 +10,6 @@ import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.attachment.Download;
-import id.kabar.notification.attachment.Downloads;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.GivenMessage;
 import id.kabar.notification.content.RenderFailed;
@@ -27,6 +25,8 @@ import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.inbox.UnknownAttempts;
 import id.kabar.notification.orderservice.OrderLookupFailed;
+import id.kabar.notification.orderservice.attachment.Download;
+import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;

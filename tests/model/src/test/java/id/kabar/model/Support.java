@@ -1,7 +1,7 @@
 package id.kabar.model;
 
 import id.kabar.model.SteppedService.Reply;
-import id.kabar.notification.operator.MaskedAddress;
+import id.kabar.notification.web.MaskedAddress;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package id.kabar.notification.operations.alerts;
 
-import id.kabar.notification.operator.Problems;
+import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;

@@ -1,8 +1,8 @@
 package id.kabar.notification.operations.erasure;
 
 import id.kabar.notification.event.Addresses;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.web.Problems;
 import id.kabar.support.addresses.StoredAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;

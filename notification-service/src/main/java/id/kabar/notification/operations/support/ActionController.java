@@ -2,12 +2,12 @@ package id.kabar.notification.operations.support;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.recovery.redelivery.Arrivals;
 import id.kabar.notification.recovery.redelivery.Redeliveries;
 import id.kabar.notification.recovery.redelivery.RedeliveryRequest;
 import id.kabar.notification.status.HistoryQueries;
+import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;

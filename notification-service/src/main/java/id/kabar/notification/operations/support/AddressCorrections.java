@@ -2,7 +2,6 @@ package id.kabar.notification.operations.support;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
@@ -11,6 +10,7 @@ import id.kabar.notification.recovery.redelivery.RedeliveryRejected;
 import id.kabar.notification.recovery.redelivery.RedeliveryRequest;
 import id.kabar.notification.recovery.redelivery.Replacements;
 import id.kabar.notification.status.HistoryQueries;
+import id.kabar.notification.web.Problems;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

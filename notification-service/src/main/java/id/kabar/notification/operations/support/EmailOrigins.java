@@ -2,12 +2,12 @@ package id.kabar.notification.operations.support;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.event.EventTypes;
-import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.StoredEmail;
+import id.kabar.notification.web.MaskedAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

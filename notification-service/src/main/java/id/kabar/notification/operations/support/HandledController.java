@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.deadletter.AuditEntry;
 import id.kabar.notification.deadletter.AuditLog;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.recovery.redelivery.HandledEmails;
+import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package id.kabar.notification.operations.support;
 
 import id.kabar.notification.deadletter.AuditLog;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;

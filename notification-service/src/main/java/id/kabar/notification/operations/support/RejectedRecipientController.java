@@ -1,10 +1,10 @@
 package id.kabar.notification.operations.support;
 
 import id.kabar.notification.deadletter.AuditLog;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;

@@ -1,10 +1,10 @@
 package id.kabar.notification.operations.support;
 
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.InputRejected;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.recovery.redelivery.Obstacle;
 import id.kabar.notification.recovery.redelivery.RedeliveryRejected;
+import id.kabar.notification.web.Problems;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;

@@ -1,8 +1,8 @@
 package id.kabar.notification.operations.support;
 
 import id.kabar.notification.event.Addresses;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.settings.Mailbox;
+import id.kabar.notification.web.Problems;
 import id.kabar.support.addresses.StoredAddress;
 import java.net.IDN;
 import java.util.List;

@@ -7,7 +7,7 @@ import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.inbox.WaitingEmail;
 import id.kabar.notification.inbox.WaitingEmails;
-import id.kabar.notification.operator.Problems;
+import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Instant;

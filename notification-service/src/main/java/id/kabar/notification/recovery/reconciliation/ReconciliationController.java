@@ -1,9 +1,9 @@
 package id.kabar.notification.recovery.reconciliation;
 
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.ShopOutbox;
+import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.OffsetDateTime;

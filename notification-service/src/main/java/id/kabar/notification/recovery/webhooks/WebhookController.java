@@ -1,11 +1,11 @@
 package id.kabar.notification.recovery.webhooks;
 
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.ReportReader;
 import id.kabar.notification.provider.WebhookNotAuthentic;
 import id.kabar.notification.provider.WebhookRequest;
+import id.kabar.notification.web.Problems;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
-import id.kabar.notification.attachment.GivenFiles;
+import id.kabar.notification.orderservice.attachment.GivenFiles;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
 import java.util.ArrayList;

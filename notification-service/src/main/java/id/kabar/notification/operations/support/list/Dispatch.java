@@ -1,8 +1,8 @@
 package id.kabar.notification.operations.support.list;
 
-import id.kabar.notification.operator.MaskedAddress;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
+import id.kabar.notification.web.MaskedAddress;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

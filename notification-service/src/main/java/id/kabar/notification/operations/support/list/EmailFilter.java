@@ -1,8 +1,8 @@
 package id.kabar.notification.operations.support.list;
 
 import id.kabar.notification.deadletter.NextActor;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.status.EmailState;
+import id.kabar.notification.web.Problems;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;

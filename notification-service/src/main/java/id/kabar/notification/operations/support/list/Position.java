@@ -1,6 +1,6 @@
 package id.kabar.notification.operations.support.list;
 
-import id.kabar.notification.operator.Problems;
+import id.kabar.notification.web.Problems;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package id.kabar.notification.operations.support.list;
 
-import id.kabar.notification.operator.Problems;
+import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -2,10 +2,10 @@ package id.kabar.notification.operations.support.list;
 
 import id.kabar.notification.content.EmailKinds;
 import id.kabar.notification.deadletter.NextActor;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RejectedReports;
+import id.kabar.notification.web.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.operations.support.list.EmailPage.ListedEmail;
 import id.kabar.notification.operations.support.list.FoundRows.Found;
-import id.kabar.notification.operator.MaskedAddress;
-import id.kabar.notification.operator.Problems;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.web.MaskedAddress;
+import id.kabar.notification.web.Problems;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,8 +1,0 @@
-/**
- * Sign-in, sessions, roles and error responses of the operator port. The routes for emails and dead
- * letters are in {@code support}.
- */
-@NullMarked
-package id.kabar.notification.operator;
-
-import org.jspecify.annotations.NullMarked;

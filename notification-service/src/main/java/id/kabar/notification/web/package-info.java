@@ -1,0 +1,8 @@
+/**
+ * Sign-in, sessions, roles and error responses of the operator port. The routes for emails and dead
+ * letters are in {@code support}.
+ */
+@NullMarked
+package id.kabar.notification.web;
+
+import org.jspecify.annotations.NullMarked;
