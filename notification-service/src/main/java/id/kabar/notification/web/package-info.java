@@ -1,6 +1,6 @@
 /**
  * Sign-in, sessions, roles and error responses of the operator port. The routes for emails and dead
- * letters are in {@code support}.
+ * letters are in {@code operations}.
  */
 @NullMarked
 package id.kabar.notification.web;
