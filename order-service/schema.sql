@@ -7,8 +7,14 @@ CREATE FUNCTION public.address_beginnings(text[]) RETURNS text[]
     RETURN ARRAY(SELECT "left"(lower((address.address COLLATE "C")), n.n) AS "left" FROM unnest($1) address(address), LATERAL generate_series(1, length(address.address)) n(n) WHERE (address.address !~~ '%@kabar.invalid'::text));
 
 CREATE FUNCTION public.address_key(text) RETURNS text
-    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
-    RETURN CASE WHEN (getdatabaseencoding() = 'UTF8'::name) THEN regexp_replace(lower((NORMALIZE(replace($1, '%40'::text, '@'::text), NFD) COLLATE "C")), '[^a-z0-9@]'::text, ''::text, 'g'::text) ELSE '@'::text END;
+    LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE
+    AS $_$
+begin
+	if getdatabaseencoding() <> 'UTF8' then -- others cannot normalize; the planner would evaluate both branches of a case
+		return '@';
+	end if;
+	return regexp_replace(lower(normalize(replace($1, '%40', '@'), NFD) collate "C"), '[^a-z0-9@]', '', 'g');
+end $_$;
 
 CREATE FUNCTION public.address_keys(VARIADIC text[]) RETURNS text[]
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
