@@ -21,4 +21,4 @@ git ls-tree -r --name-only "$commit" | grep -v /src/test/ |
   done >"tests/system-tests/$released/migrations.sha256"
 
 git --no-pager diff --stat=200 "$previous" "$commit" -- 'docs/reference/settings-*.md' docs/events docs/guides/custom-provider.md \
-  examples/sql examples/templates notification-service/src/main/resources/email 'notification-service/src/main/resources/*/recovery/redelivery/*'
+  examples/sql examples/templates notification-service/src/main/resources/email 'notification-service/src/main/resources/*/redelivery/*'

@@ -1,5 +1,8 @@
 package id.kabar.notification;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -13,6 +16,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import id.kabar.notification.provider.conversion.SenderForm;
 import java.util.stream.Stream;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.bind.annotation.RestController;
@@ -82,8 +86,9 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage("..notification.inbox", "..notification.deadletter")
           .should()
-          .dependOnClassesThat()
-          .resideInAPackage("..notification.content..");
+          .dependOnClassesThat(
+              resideInAnyPackage("..notification.content..", "..provider.conversion")
+                  .and(not(type(SenderForm.class))));
 
   @ArchTest
   static final ArchRule theProviderKnowsNoOrders =
