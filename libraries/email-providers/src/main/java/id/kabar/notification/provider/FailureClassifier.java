@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * Decides what a failure concerns, from the provider's report alone. Servers reuse codes (554 5.7.1
  * is a denied sender, a denied recipient or spam), so its {@link Meaning} takes part. What no rule
- * recognizes is {@link FailureKind#REJECTED}.
+ * recognizes is {@link FailureKind#REJECTED}. Not part of the plugins' API.
  */
 public final class FailureClassifier {
 
