@@ -71,7 +71,8 @@ public class OrderCorrections {
   /**
    * Applies a row once, if it {@linkplain CorrectionRank wins} over the order's latest correction.
    *
-   * @param precondition throws to reject the row; a repeated row is not checked again
+   * @param precondition throws to reject the row. A repeated row is not checked again, nor is an
+   *     outranked one whose address the order has had, because it may have gone ahead of its turn.
    */
   public Recorded<Order> correctOnce(
       String number, NewCorrection correction, CorrectionRow row, Runnable precondition) {
@@ -82,10 +83,12 @@ public class OrderCorrections {
       early.forget(row.key());
       return new Recorded<>(order, false);
     }
-    precondition.run();
-    early.forget(row.key());
     boolean outranked = corrections.isOutranked(number, row.key().stored());
     var rank = new CorrectionRank(row, applied, outranked);
+    if (rank.wins() || !order.hasHad(address) || order.isErased()) {
+      precondition.run();
+    }
+    early.forget(row.key());
     return rank.wins()
         ? applyWinner(order, number, correction, rank)
         : keepAsFormer(order, address);
