@@ -196,6 +196,16 @@ final class Entrances {
     readTable(Runnable::run);
   }
 
+  /** Reads the table until each waiting row is done or has failed. */
+  void expireRows() {
+    for (int round = 0;
+        round < Run.MAX_ROUNDS && !shop.reports(State.WAITING_ROW).isEmpty();
+        round++) {
+      readTable();
+      world.advance(Retention.MAX_WAIT);
+    }
+  }
+
   /** Notification-service is as fast as it can be: it acts on each event at its commit. */
   void readTableWhile(Runnable sending) {
     readTable(
@@ -238,7 +248,7 @@ final class Entrances {
   private boolean beginPoll() {
     List<Report> waiting = world.link.up ? shop.reports(State.WAITING_ROW) : List.of();
     waiting.stream()
-        .filter(each -> each.polledAt.equals(Instant.MAX) && each.bindingSince.equals(Instant.MAX))
+        .filter(Report::isUnreadRow)
         .forEach(each -> each.polledAt = world.time.instant());
     return !waiting.isEmpty();
   }

@@ -123,6 +123,11 @@ final class Erasures {
             .filter(each -> each.is(ERASURE) && entrances.isUnknown(each.customer))
             .map(each -> each.customer)
             .toList();
+    List<Customer> unreported =
+        unknown.stream()
+            .filter(
+                each -> each.reports.stream().noneMatch(it -> it.setsAddress() && it.isOpenRow()))
+            .toList();
     if (!request(address, formerOnly)) {
       covered.forEach(each -> each.state = State.ABANDONED);
       return;
@@ -136,6 +141,7 @@ final class Erasures {
         noteReaddressedRows(each);
       }
     }
+    unreported.forEach(this::dismissRowsOfUnreportedOrder);
     unknown.forEach(Customer::close);
     covered.forEach(guarantees.privacy::checkErasure);
     covered.stream().filter(each -> each.is(ERASURE)).forEach(this::checkNotRetried);
@@ -152,6 +158,22 @@ final class Erasures {
         .filter(each -> !customer.addressesInKabar().contains(each.addressAsRead()))
         .filter(each -> customer.reports.stream().anyMatch(it -> it.row > 0 && it.row < each.row))
         .forEach(operator::dismiss);
+  }
+
+  /**
+   * Limit: if no row reports the order, nothing connects its other rows to the address, except the
+   * To header of a whole email. The manual has an operator dismiss them once they have failed.
+   */
+  private void dismissRowsOfUnreportedOrder(Customer customer) {
+    List<Report> rows =
+        customer.reports.stream()
+            .filter(each -> each.isOpenRow() && each.body.containsKey("orderNumber"))
+            .filter(each -> each.body.toString().contains(customer.marker())) // not in Base64
+            .toList();
+    if (rows.stream().anyMatch(each -> each.state == State.WAITING_ROW)) {
+      entrances.expireRows();
+    }
+    rows.forEach(operator::dismiss);
   }
 
   /**

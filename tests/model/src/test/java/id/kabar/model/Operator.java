@@ -179,10 +179,25 @@ final class Operator {
   }
 
   void retry(Report failed) {
+    // Limit: Kabar cannot block an erased order or email that it never had, so nobody enters its
+    // data again.
+    if (failed.customer.closed && !hasPayload(failed)) {
+      return;
+    }
     world.orderService.post("/shop-outbox/" + failed.row + "/retry", failed.body).requireSuccess();
     failed.invalid = false;
     failed.readdressedTo = null;
     failed.state = State.WAITING_ROW;
+  }
+
+  private boolean hasPayload(Report failed) {
+    return world
+        .shopDatabase
+        .jdbc()
+        .sql("select payload is not null from kabar_outbox where id = ?")
+        .param(failed.row)
+        .query(Boolean.class)
+        .single();
   }
 
   List<Report> failedCorrections() {
@@ -201,8 +216,22 @@ final class Operator {
     replacement.insertedAt = world.time.instant();
     replacement.rejections = failed.rejections;
     replacement.forgotten = true; // until the row is read
+    placeAmongUnreadCorrections(replacement);
     failed.state = State.ABANDONED;
     retry(replacement);
+  }
+
+  /** Limit: the table does not show when a row was edited, so its id decides among unread ones. */
+  private static void placeAmongUnreadCorrections(Report edited) {
+    List<Report> reports = edited.customer.reports;
+    reports.remove(edited);
+    int position =
+        edited.customer.all(Report.Type.CORRECTION).reversed().stream()
+            .takeWhile(each -> each.isUnreadRow() && each.row > edited.row)
+            .mapToInt(Report::position)
+            .min()
+            .orElse(reports.size());
+    reports.add(position, edited);
   }
 
   /** Fixes the common cause first. */

@@ -165,6 +165,12 @@ final class Report {
     return state == State.WAITING_ROW || state == State.FAILED_ROW;
   }
 
+  boolean isUnreadRow() {
+    return state == State.WAITING_ROW
+        && polledAt.equals(Instant.MAX)
+        && bindingSince.equals(Instant.MAX);
+  }
+
   /** It stays so while its retried row waits. */
   boolean isRejected() {
     return !rejections.isEmpty() && state != State.ABANDONED;

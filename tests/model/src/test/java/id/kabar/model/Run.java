@@ -31,7 +31,7 @@ final class Run {
       Sequences.parse("SEND WAIT_AN_HOUR RECONCILE RECONCILE RUN_SCHEDULED_TASKS RECONCILE");
 
   /** Each round sends at least the next email of every order. */
-  private static final int MAX_ROUNDS = 20;
+  static final int MAX_ROUNDS = 20;
 
   private final World world;
   private final Shop shop;
@@ -242,7 +242,7 @@ final class Run {
       case READ_TABLE -> entrances.readTable();
       case READ_TABLE_WHILE_SENDING -> entrances.readTableWhile(() -> sender.send(Response.ACCEPT));
       case READ_TABLE_AND_CRASH -> entrances.readTableAndCrash();
-      case EXPIRE_ROWS -> expireRows();
+      case EXPIRE_ROWS -> entrances.expireRows();
       case RECEIVE -> sender.receive();
       case CLAIM -> sender.claim();
       case SEND -> sender.send(Response.ACCEPT);
@@ -452,13 +452,6 @@ final class Run {
 
   private Optional<Report> correctionRow(Step step) {
     return pick(step, each -> each.usesTable && each.isCorrectable()).map(shop::correct);
-  }
-
-  private void expireRows() {
-    for (int round = 0; round < MAX_ROUNDS && !shop.reports(State.WAITING_ROW).isEmpty(); round++) {
-      entrances.readTable();
-      world.advance(Retention.MAX_WAIT);
-    }
   }
 
   /** Limit: a backup follows, because the manual requires one at least every two days. */
