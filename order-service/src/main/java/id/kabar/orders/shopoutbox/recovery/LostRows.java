@@ -109,7 +109,7 @@ public class LostRows {
       markUnfinishedAsLost(shop, server.shopRestoredAt().toEpochMilli());
     }
     long from = Math.min(since, now) - OVERLAP;
-    forgetErasedCorrections(shop, from);
+    forgetErasedCorrections(shop, from, now + DAY);
     var rows = new DoneRows(from);
     boolean olderVersion = false;
     List<Done> page;
@@ -140,10 +140,13 @@ public class LostRows {
   }
 
   /** A restore brings back the address of an erased row that corrected an unknown order. */
-  private void forgetErasedCorrections(ShopConnection shop, long from) {
+  private void forgetErasedCorrections(ShopConnection shop, long from, long until) {
     RowMapper<RowKey> key = (row, _) -> new RowKey(row.getLong("id"), row.getLong("created_ms"));
     var query =
-        shop.sql(ShopOutboxSql.ERASED_SINCE).param("due", from).param("erased", Mark.ERASED);
+        shop.sql(ShopOutboxSql.ERASED_SINCE)
+            .param("due", from)
+            .param("until", until)
+            .param("erased", Mark.ERASED);
     List<RowKey> erased = shop.inTransaction(_ -> query.query(key).list());
     runInKabar(() -> erased.forEach(reports::forgetCorrection));
   }

@@ -154,7 +154,7 @@ public final class ShopOutboxSql {
       """
       select id, EPOCH_MS[created_at] as created_ms
       from kabar_outbox
-      where status = 'done' and due_ms >= :due and error = :erased
+      where status = 'done' and due_ms between :due and :until and error = :erased
       """;
 
   public static final String REOPEN =
