@@ -53,8 +53,11 @@ class QueuePlansIT {
   /** A scan of the smaller inbox alone reads over 1,300 buffers. */
   private static final int MAX_BUFFERS_PER_EMAIL = 60;
 
-  /** The ledger row, the dead letter and their index entries take 60 to 65, plus page splits. */
-  private static final int MAX_BUFFERS_PER_DEAD_LETTER = 70;
+  /**
+   * The ledger row, the dead letter, their index entries and the check for an erasure take 73 to
+   * 75, plus page splits.
+   */
+  private static final int MAX_BUFFERS_PER_DEAD_LETTER = 80;
 
   private static final String BUFFERS =
       """
