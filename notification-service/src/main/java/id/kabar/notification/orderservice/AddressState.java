@@ -1,10 +1,7 @@
 package id.kabar.notification.orderservice;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.time.Instant;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +16,6 @@ record AddressState(
 
   /** The stored form of a state that order-service has listed. */
   record Confirmed(String digest, Instant confirmedAt) {}
-
-  static UUID keyOf(String order) {
-    return UUID.nameUUIDFromBytes(("order:" + order).getBytes(UTF_8));
-  }
 
   /** Whether the order has another address, although nothing has confirmed that one since. */
   boolean hasLost(Confirmed known) {

@@ -110,7 +110,7 @@ public class CorrectedOrders {
    */
   public ObjectNode withoutDoubt(String numberOrId, Supplier<ObjectNode> request) {
     // Read first: otherwise a correction in between would appear to be lost.
-    Optional<Confirmed> known = forSending(() -> table.confirmed(AddressState.keyOf(numberOrId)));
+    Optional<Confirmed> known = forSending(() -> table.confirmed(Listing.keyOf(numberOrId)));
     ObjectNode fields = request.get();
     if (fields.hasNonNull("addressState")
         && !fields.path("customerEmail").asString("").equals(OrderService.ERASED)) {

@@ -20,7 +20,7 @@ record ListEntry(UUID id, boolean erased, @Nullable String digest, @Nullable Ins
 
   static ListEntry of(AddressState address) {
     return new ListEntry(
-        AddressState.keyOf(address.order()),
+        Listing.keyOf(address.order()),
         false,
         address.digest(),
         requireNonNullElse(address.confirmedAt(), Instant.EPOCH));

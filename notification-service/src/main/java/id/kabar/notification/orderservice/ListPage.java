@@ -33,7 +33,7 @@ record ListPage(
             orderIds.stream().map(id -> ListEntry.of(id, false)),
             eventIds.stream().map(id -> ListEntry.of(id, false)),
             addresses.stream().map(ListEntry::of),
-            failedCorrections.stream().map(it -> ListEntry.of(AddressState.keyOf(it), false)))
+            failedCorrections.stream().map(it -> ListEntry.of(Listing.keyOf(it), false)))
         .flatMap(Function.identity())
         .toList();
   }

@@ -1,5 +1,7 @@
 package id.kabar.notification.orderservice;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.notification.event.StoredEvent;
 import java.util.Arrays;
 import java.util.Map;
@@ -23,7 +25,7 @@ public final class Listing {
 
   /** The id under which an order's number is listed, or the id of an order without a number. */
   public static UUID keyOf(String numberOrId) {
-    return AddressState.keyOf(numberOrId);
+    return UUID.nameUUIDFromBytes(("order:" + numberOrId).getBytes(UTF_8));
   }
 
   /** The id under which a requested email is listed if it was erased without its order. */
