@@ -257,10 +257,10 @@ public class CorrectedOrders {
       requestAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
       return Received.NOTHING;
     }
+    // order-service 0.9.0 does not report a restore, so its cursor may precede any of them.
     if (state.nextSince() != null
-        && state.ordersRestoredAt() != null // order-service 0.9.0 does not report it
         && page.restoredAt() != null
-        && !page.restoredAt().equals(state.ordersRestoredAt())) {
+        && !page.restoredAt().equals(requireNonNullElse(state.ordersRestoredAt(), Instant.EPOCH))) {
       return Received.OTHER_LIST;
     }
     boolean more = Boolean.TRUE.equals(page.more());

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -314,17 +316,20 @@ class CorrectedOrdersIT {
     assertThat(store.texts("select revision from corrected_order_state")).isEqualTo(revision);
   }
 
-  @Test
-  void upgradeOfOrderServiceIsNoRestore() {
+  @ParameterizedTest
+  @CsvSource({"1970-01-01T00:00:00Z, 0", "2026-01-01T00:00:00Z, 1"})
+  void upgradeOfOrderServiceRepeatsTheListOnlyIfItWasEverRestored(Instant restoredAt, int repeats) {
     run("update corrected_order_state set orders_restored_at = null");
-    respond(list("'restoredAt':'%s',".formatted(EARLIER)));
+    respond(list("'restoredAt':'%s',".formatted(restoredAt)));
     ORDER_SERVICE.resetRequests();
 
+    startInstance();
     assertThat(startInstance().refreshIfStale()).isTrue();
 
     assertThat(ORDER_SERVICE.getAllServeEvents())
         .isNotEmpty()
-        .noneMatch(it -> it.getRequest().getUrl().contains("since=1970"));
+        .filteredOn(it -> it.getRequest().getUrl().contains("since=1970"))
+        .hasSize(repeats);
   }
 
   @Test
