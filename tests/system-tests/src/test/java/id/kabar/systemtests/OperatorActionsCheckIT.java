@@ -6,6 +6,7 @@ import id.kabar.faulttesting.history.Figures;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -71,5 +72,38 @@ class OperatorActionsCheckIT {
     Figures after = kabar.settle().figures();
     assertThat(after.mailed() - before.mailed()).isEqualTo(2);
     assertThat(after.withheld() - before.withheld()).isEqualTo(2);
+  }
+
+  @Test
+  void acceptsEmailsThatWentToAnErasedFormerAddress(Kabar kabar) throws Exception {
+    int before = kabar.figures().mailed();
+    ServiceClient orders = kabar.shop().orders();
+    String number = UUID.randomUUID().toString();
+    String stranger = number + "@example.com";
+    JsonNode order =
+        orders.post(
+            "/payments",
+            Map.of("orderNumber", number, "customerEmail", stranger, "totalAmount", 100_000));
+    var message = Map.of("subject", "Welcome", "text", "Hello");
+    JsonNode ofOrder =
+        orders.post(
+            "/emails", Map.of("key", "of-" + number, "orderNumber", number, "message", message));
+    JsonNode alone =
+        orders.post(
+            "/emails",
+            Map.of("key", number, "to", stranger, "reference", "W-1", "message", message));
+    kabar.awaitState(ofOrder.required("eventId").asString(), "SENT");
+    kabar.awaitState(alone.required("eventId").asString(), "SENT");
+
+    ServiceClient notifications = kabar.operator().service();
+    var correction = Map.of("to", "right-" + stranger, "reason", "test");
+    notifications.post(
+        "/orders/%s/corrections".formatted(order.required("id").asString()), correction);
+    notifications.post("/orders/%s/emails".formatted(alone.required("id").asString()), correction);
+    Script.Run erase =
+        Script.run(kabar, "./kabar", "erase", "--address", stranger, "--former-only");
+    assertThat(erase.code()).as(erase.output()).isZero();
+
+    assertThat(kabar.settle().figures().mailed()).isEqualTo(before + 4);
   }
 }

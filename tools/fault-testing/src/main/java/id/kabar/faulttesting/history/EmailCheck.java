@@ -105,7 +105,9 @@ final class EmailCheck {
       return;
     }
     for (RequestedEmail email : history.all(RequestedEmail.class, id)) {
-      if (!email.recipients().isEmpty() && !email.recipients().contains(delivery.recipientHash())) {
+      if (!email.recipients().isEmpty()
+          && !history.isErased(email.aggregateId(), id)
+          && !email.recipients().contains(delivery.recipientHash())) {
         check.violated(Kind.WRONG_EMAIL, id, "the email went to another recipient");
       }
     }

@@ -288,7 +288,7 @@ public sealed interface Fact {
   /** An event that an operator discarded from the outbox. */
   record DiscardedEvent(String eventId, String orderId, String type) implements Fact {}
 
-  /** The customer of this order, or the recipient of this requested email's event, was erased. */
+  /** A current or former address of this order, or of this requested email's event, was erased. */
   record Erasure(String orderId) implements Fact {}
 
   /** The first offset that Kafka still has in a partition. */

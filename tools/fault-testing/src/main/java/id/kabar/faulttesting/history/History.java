@@ -93,6 +93,11 @@ public final class History {
     return !all(kind, id).isEmpty();
   }
 
+  /** Whether an erasure may have changed what is stored about this event. */
+  boolean isErased(String aggregateId, String eventId) {
+    return has(Fact.Erasure.class, aggregateId) || has(Fact.Erasure.class, eventId);
+  }
+
   /** All facts about this order or event, and about related ones. */
   List<Fact> story(String id) {
     Set<String> ids = new LinkedHashSet<>(Set.of(id));

@@ -3,7 +3,6 @@ package id.kabar.faulttesting.history;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.faulttesting.history.Fact.DiscardedEvent;
-import id.kabar.faulttesting.history.Fact.Erasure;
 import id.kabar.faulttesting.history.Fact.ExtraEmail;
 import id.kabar.faulttesting.history.Fact.LogStart;
 import id.kabar.faulttesting.history.Fact.Order;
@@ -150,8 +149,7 @@ public final class HistoryCheck {
       if (!record.isDeadLetter() && !isInTopicOf(event, record)) {
         violated(Kind.MISROUTED, id, record.address() + ": not the topic of " + event.type());
       }
-      if (!history.has(Erasure.class, event.aggregateId())
-          && !history.has(Erasure.class, id)
+      if (!history.isErased(event.aggregateId(), id)
           && known.stream()
               .map(OutboxEvent::payload)
               .anyMatch(payload -> payload != null && !payload.equals(record.value()))) {

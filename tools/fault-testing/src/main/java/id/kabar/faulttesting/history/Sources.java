@@ -146,6 +146,16 @@ public record Sources(
       select id as "orderId" from orders where customer_email = 'erased@kabar.invalid'
       """;
 
+  /** An erasure with {@code formerOnly} leaves a digest in place of the address. */
+  private static final String ERASED_FORMER_ADDRESSES =
+      """
+      select id as "orderId"
+      from (select id, former_emails from orders
+            union all
+            select event_id, former_emails from email_redirect join email_request on id = email_id) corrected
+      where exists (select from unnest(former_emails) former where former like '%@kabar.invalid')
+      """;
+
   /** SQL states for an undefined table or column. */
   private static final Set<String> NOT_MIGRATED = Set.of("42P01", "42703");
 
@@ -247,6 +257,7 @@ public record Sources(
     facts.addAll(0, rows(orders, "event", EVENTS));
     facts.addAll(rows(orders, "erasure", ERASURES));
     facts.addAll(rowsIfMigrated(orders, "erasure", ERASED_EMAILS));
+    facts.addAll(rowsIfMigrated(orders, "erasure", ERASED_FORMER_ADDRESSES));
     facts.addAll(rowsIfMigrated(orders, "discarded", DISCARDED));
     return new History(facts);
   }
