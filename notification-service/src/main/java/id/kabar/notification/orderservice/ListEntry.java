@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An id in the list of corrected and erased orders.
  *
- * @param digest of the order's latest address, if the id is {@linkplain AddressState#keyOf the key
- *     of its number}
+ * @param digest of the order's latest address, if the id is {@linkplain Listing#keyOf the key of
+ *     its number}
  */
 record ListEntry(UUID id, boolean erased, @Nullable String digest, @Nullable Instant confirmedAt) {
 
