@@ -123,9 +123,13 @@ record Shop(
     await(
         "exactly one email per payment",
         () -> {
+          // A request that outlasts the load would otherwise have its email in the next period.
+          int paidAtLastPoll = paid.size();
           paid.putAll(times("orders", "select id, paid_at from orders where paid_at >= ?", start));
           sent.putAll(times("notifications", SENT, start));
-          return sent.keySet().containsAll(paid.keySet()) && emails() == sent.size();
+          return paid.size() == paidAtLastPoll
+              && sent.keySet().containsAll(paid.keySet())
+              && emails() == sent.size();
         });
     if (paid.isEmpty()) {
       throw new IllegalStateException("No order was paid; increase --steady or the warm-up");
