@@ -7,10 +7,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.orders.Shop.Response;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -71,11 +69,7 @@ class DatabaseOutageIT {
   void busyPoolIsNotReportedAsAnOutage(CapturedOutput output) throws SQLException {
     String id = shop.placeOrder();
     long usual = pool.getConnectionTimeout();
-    List<Connection> held = new ArrayList<>();
-    try {
-      while (held.size() < pool.getMaximumPoolSize()) {
-        held.add(pool.getConnection());
-      }
+    try (HeldPool _ = new HeldPool(pool)) {
       Outage.shortenTimeout(pool);
 
       assertThat(
@@ -97,9 +91,6 @@ class DatabaseOutageIT {
           .doesNotContain("The database is not available");
     } finally {
       pool.setConnectionTimeout(usual);
-      for (Connection connection : held) {
-        connection.close();
-      }
     }
     assertThat(shop.pay(id, "Idempotency-Key", "busy-pool").status()).isEqualTo(200);
   }
@@ -122,13 +113,16 @@ class DatabaseOutageIT {
   }
 
   @Test
-  void readOnlyDatabaseIsNamedAsTheCauseUntilItAcceptsWrites() {
+  void readOnlyDatabaseIsNamedAsTheCauseUntilItAcceptsWrites() throws SQLException {
     String id = shop.placeOrder();
     String alter =
         "alter database " + shop.database().texts("select current_database()").getFirst();
-    TestPostgres.shared().admin().execute(alter + " set default_transaction_read_only = on");
     try {
-      pool.getHikariPoolMXBean().softEvictConnections();
+      // A connection that is still being opened would escape the eviction, and stay writable.
+      try (HeldPool _ = new HeldPool(pool)) {
+        TestPostgres.shared().admin().execute(alter + " set default_transaction_read_only = on");
+        pool.getHikariPoolMXBean().softEvictConnections();
+      }
 
       assertThat(
               List.of(
