@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.serviceclient.ServiceClient.Response;
+import id.kabar.testservers.HeldPool;
 import id.kabar.testservers.TestPostgres;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -61,11 +60,7 @@ class OutageIT extends ServiceWithShortTimeouts {
   void busyPoolIsNotReportedAsAnOutage(@Autowired HikariDataSource pool, CapturedOutput output)
       throws SQLException {
     long usual = pool.getConnectionTimeout();
-    List<Connection> held = new ArrayList<>();
-    try {
-      while (held.size() < pool.getMaximumPoolSize()) {
-        held.add(pool.getConnection());
-      }
+    try (HeldPool _ = new HeldPool(pool, pool.getMaximumPoolSize())) {
       pool.setConnectionTimeout(250);
 
       assertThat(
@@ -83,9 +78,6 @@ class OutageIT extends ServiceWithShortTimeouts {
       assertThat(output).contains("request failed on the database: No connection was free");
     } finally {
       pool.setConnectionTimeout(usual);
-      for (Connection connection : held) {
-        connection.close();
-      }
     }
     eventually().until(() -> health("readiness") == 200);
   }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.orders.Shop.Response;
 import id.kabar.testservers.Database;
+import id.kabar.testservers.HeldPool;
 import id.kabar.testservers.TestPostgres;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -69,7 +70,7 @@ class DatabaseOutageIT {
   void busyPoolIsNotReportedAsAnOutage(CapturedOutput output) throws SQLException {
     String id = shop.placeOrder();
     long usual = pool.getConnectionTimeout();
-    try (HeldPool _ = new HeldPool(pool)) {
+    try (HeldPool _ = new HeldPool(pool, pool.getMaximumPoolSize())) {
       Outage.shortenTimeout(pool);
 
       assertThat(
@@ -119,7 +120,7 @@ class DatabaseOutageIT {
         "alter database " + shop.database().texts("select current_database()").getFirst();
     try {
       // A connection that is still being opened would escape the eviction, and stay writable.
-      try (HeldPool _ = new HeldPool(pool)) {
+      try (HeldPool _ = new HeldPool(pool, pool.getMaximumPoolSize())) {
         TestPostgres.shared().admin().execute(alter + " set default_transaction_read_only = on");
         pool.getHikariPoolMXBean().softEvictConnections();
       }

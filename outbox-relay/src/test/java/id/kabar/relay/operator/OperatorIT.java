@@ -10,14 +10,13 @@ import id.kabar.relay.publish.GivenRelay;
 import id.kabar.relay.publish.GivenTopic;
 import id.kabar.relay.publish.GivenTopic.Message;
 import id.kabar.testservers.Database;
+import id.kabar.testservers.HeldPool;
 import id.kabar.testservers.OpenApiTools;
 import id.kabar.testservers.ReleasedApi;
 import id.kabar.testservers.TestKafka;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -238,20 +237,11 @@ class OperatorIT {
   @Test
   void busyPoolIsNotReportedAsAnOutage() throws SQLException {
     HikariDataSource pool = relay.getBean(DataSource.class).unwrap(HikariDataSource.class);
-    List<Connection> held = new ArrayList<>();
-    try {
-      while (held.size() < pool.getMaximumPoolSize()) {
-        held.add(pool.getConnection());
-      }
-
+    try (HeldPool _ = new HeldPool(pool, pool.getMaximumPoolSize())) {
       JsonNode problem = get(PARKED, JsonNode.class);
 
       assertThat(problem.path("type").asString()).endsWith("/database-unavailable");
       assertThat(problem.path("detail").asString()).startsWith("No database connection was free");
-    } finally {
-      for (Connection connection : held) {
-        connection.close();
-      }
     }
   }
 

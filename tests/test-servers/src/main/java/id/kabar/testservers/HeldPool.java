@@ -1,19 +1,19 @@
-package id.kabar.orders;
+package id.kabar.testservers;
 
-import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import javax.sql.DataSource;
 
 /** Holds all connections of a pool until it is closed, so none is free and none is being opened. */
-final class HeldPool implements AutoCloseable {
+public final class HeldPool implements AutoCloseable {
 
   private final List<Connection> held = new ArrayList<>();
 
-  HeldPool(HikariDataSource pool) throws SQLException {
+  public HeldPool(DataSource pool, int maximumSize) throws SQLException {
     try {
-      while (held.size() < pool.getMaximumPoolSize()) {
+      while (held.size() < maximumSize) {
         held.add(pool.getConnection());
       }
     } catch (SQLException e) {
