@@ -9,7 +9,7 @@ orders=http://127.0.0.1:14080 stub=http://127.0.0.1:14089
 kabar() { "$release/bin/kabar" --data "$work/rel" --port-offset 6000 "$@"; }
 up() { EMAIL_TEMPLATES=$here/20ffe7b-templates EMAIL_LANGUAGES=de EMAIL_KINDS_REFUND_COPY_TO=accounting@example.com kabar up --detach "$@"; }
 http() { curl --silent --show-error --fail-with-body "$@"; }
-operator() { http --user "operator:$(cat "$work/rel/operator-password")" "http://127.0.0.1:$1"; }
+operator() { http --user "operator:$(cat "$work/rel/operator-password")" "http://127.0.0.1:$1" "${@:2}"; }
 sql() { psql --no-psqlrc --tuples-only --no-align --command="$2" "postgresql://postgres:postgres@127.0.0.1:21432/$1"; }
 post() { http "$orders/$1" --json "$2" && echo; }
 row() { sql shop "insert into kabar_outbox (type, payload) values ('$1', '$2')"; }
@@ -47,8 +47,8 @@ ship() { post shipments "$(about "$1" 'reference: "1"')"; }
 refund() { post refunds "$(about "$1" 'reference: "1", amount: 800')"; }
 
 write_finished_emails() {
-  http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 422, "address": "^(rejected|attention)"}'
-  for name in mailed1 mailed2 rejected1 erased1 cancelled1; do pay $name; done
+  http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 422, "address": "^(rejected|attention|erased2)"}'
+  for name in erased2 mailed1 mailed2 rejected1 erased1 cancelled1; do pay $name; done
   ship mailed1
   refund mailed1
   post orders "$(order pending1)"
@@ -64,7 +64,7 @@ write_finished_emails() {
   row email "$(mime mime1 'reference: "M/1"')"
   row email "$(mime attention1 'reference: "M/9"')"
   await_count shop 4 "kabar_outbox where outcome is not null and payload like '%1@example.com%'"
-  await_count notifications 3 dead_letter
+  await_count notifications 4 dead_letter
   await_count notifications 0 inbox
   http --request DELETE $stub/__admin/faults
   kabar erase --address erased1@example.com --on local
@@ -82,7 +82,7 @@ write_shared_refusal() {
   http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 403, "address": "^refused"}'
   pay refused1
   pay refused2
-  await_count notifications 5 dead_letter
+  await_count notifications 6 dead_letter
   row payment "$(order between1)"
   await_count shop 1 "kabar_outbox where order_number = 'R/between1' and outcome like 'sent %'"
   pay refused3
@@ -116,8 +116,17 @@ record_contracts() {
   operator "$3/v3/api-docs" >"$here/../../../../../../$1/src/test/resources/released/$commit-openapi.json"
 }
 
-fill_kafka_and_both_outboxes() {
+# Without the privilege, notification-service stores the erasure's task, but cannot apply it to the dead letter before it stops.
+stop_amid_erasure() {
+  sql notifications 'revoke update on dead_letter from notification_service'
+  operator 14080/erasures --json '{"address": "erased2@example.com"}' && echo
+  await_count notifications 1 "dead_letter where state = 'OPEN' and order_id in (select subject from corrected_order_task where kind = 'ERASURE')"
+  await_count shop 3 "kabar_outbox where type like 'kabar-%'"
   kabar stop notification-service
+  sql notifications 'grant update on dead_letter to notification_service'
+}
+
+fill_kafka_and_both_outboxes() {
   pay inkafka1
   ship inkafka1
   await_count orders 0 outbox_event
@@ -144,6 +153,7 @@ fill_inbox
 record_contracts order-service 15080 14080
 record_contracts outbox-relay 15081 15081
 record_contracts notification-service 15082 15082
+stop_amid_erasure
 fill_kafka_and_both_outboxes
 kabar down
 "$here/pack-data.sh" "$work" "$commit"

@@ -15,7 +15,7 @@ class ReleasedApiIT {
   @Autowired Shop shop;
 
   @ParameterizedTest
-  @ValueSource(strings = {"95fbc1c", "b4995bc", "c500626"})
+  @ValueSource(strings = {"95fbc1c", "b4995bc", "c500626", "72706e0"})
   void keepsReleasedRoutesParametersAndFields(String release) throws IOException {
     assertThat(ReleasedApi.missingFrom(shop.get("/v3/api-docs").json(), release)).isEmpty();
   }

@@ -42,7 +42,7 @@ class OrderTest {
       Clock.fixed(Instant.parse("2026-11-30T12:00:00Z"), ZoneOffset.UTC);
   private static final UUID NAMESPACE = new UUID(0, 0);
   private static final JsonMapper JSON = JsonMapper.shared();
-  // 95fbc1c to c500626 have the schemas of 9aaf265.
+  // 95fbc1c to 72706e0 have the schemas of 9aaf265.
   private static final List<String> RELEASES = List.of("5c86e2f", "20ffe7b", "33e5667", "9aaf265");
   private static final String BODY =
       """

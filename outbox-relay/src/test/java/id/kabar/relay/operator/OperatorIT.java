@@ -293,5 +293,6 @@ class OperatorIT {
     assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "b4995bc")).isEmpty();
     assertThat(ReleasedApi.missingFrom(api, "c500626")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api, "72706e0")).isEmpty();
   }
 }

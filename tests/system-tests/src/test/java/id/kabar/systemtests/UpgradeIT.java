@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,12 @@ class UpgradeIT {
 
   /** Since b4995bc, its payment is a second failed row, whose payload has expired. */
   private static final String EXPIRED_ORDER = "R/expired1";
+
+  private static final String ERASURE = "kabar-erasure done";
+  private static final String CORRECTION = "kabar-correction done";
+
+  /** Kabar's own rows in the shop's table, from 33e5667 to b4995bc. */
+  private static final List<String> CHANGES = List.of(ERASURE, CORRECTION);
 
   /** Undoes the erasure and the correction, as the restore of an earlier backup would. */
   private static final String LOSE_CHANGES =
@@ -169,7 +176,7 @@ class UpgradeIT {
   @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf33e5667OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("33e5667"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      resumeAndAssertMessagesAndChanges(kabar, Map.of());
+      resumeAndAssertMessagesAndChanges(kabar, Map.of(), CHANGES);
       reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
     }
@@ -179,7 +186,7 @@ class UpgradeIT {
   @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf9aaf265OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("9aaf265"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      resumeAndAssertMimeMessages(kabar, Map.of());
+      resumeAndAssertMimeMessages(kabar, Map.of(), CHANGES);
       assertWelcomeIsSent(kabar);
     }
   }
@@ -188,30 +195,79 @@ class UpgradeIT {
   @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf95fbc1cOpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("95fbc1c"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      resumeAndAssertMimeMessages(kabar, Map.of());
+      resumeAndAssertMimeMessages(kabar, Map.of(), CHANGES);
       reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
     }
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOfB4995bcOpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("b4995bc"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      database(kabar.stack(), "notifications").sql(RENEW_SHARED_REFUSAL).update();
-      Map<String, List<String>> subjects = new HashMap<>(Map.of("between1", List.of()));
-      for (String name : List.of("refused1", "refused2", "refused3")) {
-        assertWaitsAfterSharedRefusal(kabar, order(kabar, name + "@example.com"));
-        subjects.put(name, List.of("Payment"));
-      }
-      resumeAndAssertMimeMessages(kabar, subjects);
-      reloadTemplates(kabar);
-      assertWelcomeIsSent(kabar);
-      for (String version : List.of("48e5e04", "56b6b35", "5c86e2f")) {
-        assertHasMetricsOf(version, kabar);
-      }
-      assertExpiredAddressLeadsToTheOrdersRows(kabar);
-      assertNextRecipientJoinsTheSharedRefusal(kabar);
+      resumeAndAssertSharedRefusalAndExpiredAddress(kabar, Map.of(), CHANGES);
     }
+  }
+
+  @Test
+  void dataOf72706e0OpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("72706e0"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      assertCompletesThePendingErasure(kabar);
+      resumeAndAssertSharedRefusalAndExpiredAddress(
+          kabar, Map.of("erased2", List.of()), List.of(ERASURE, CORRECTION, ERASURE));
+    }
+  }
+
+  /** The release has listed this erasure and stored its task, but left the dead letter open. */
+  private static void assertCompletesThePendingErasure(Kabar kabar) {
+    JdbcClient notifications = database(kabar.stack(), "notifications");
+    var archivedTasks =
+        notifications
+            .sql(
+                "select kind from corrected_order_task where repeat_until < pg_postmaster_start_time()")
+            .query(String.class);
+    Kabar.patiently("the archive's tasks are completed").until(archivedTasks::list, List::isEmpty);
+
+    Map<String, Object> deadLetter =
+        notifications
+            .sql(
+                "select state, convert_from(payload, 'UTF8') as payload from dead_letter where order_id::text = ?")
+            .param(
+                kabar
+                    .shop()
+                    .orders()
+                    .get("/orders?orderNumber=R/erased2")
+                    .at("/orders/0/id")
+                    .asString())
+            .query()
+            .singleRow();
+    assertThat(deadLetter).containsEntry("state", "RESOLVED");
+    assertThat(String.valueOf(deadLetter.get("payload"))).doesNotContain("erased2@example.com");
+  }
+
+  /**
+   * Checks what every archive since b4995bc has.
+   *
+   * @param others the subjects that the archive's other customers must receive
+   * @param changes Kabar's own rows in the shop's table
+   */
+  private static void resumeAndAssertSharedRefusalAndExpiredAddress(
+      Kabar kabar, Map<String, List<String>> others, List<String> changes) throws IOException {
+    database(kabar.stack(), "notifications").sql(RENEW_SHARED_REFUSAL).update();
+    Map<String, List<String>> subjects = new HashMap<>(others);
+    subjects.put("between1", List.of());
+    for (String name : List.of("refused1", "refused2", "refused3")) {
+      assertWaitsAfterSharedRefusal(kabar, order(kabar, name + "@example.com"));
+      subjects.put(name, List.of("Payment"));
+    }
+    resumeAndAssertMimeMessages(kabar, subjects, changes);
+    reloadTemplates(kabar);
+    assertWelcomeIsSent(kabar);
+    for (String version : List.of("48e5e04", "56b6b35", "5c86e2f")) {
+      assertHasMetricsOf(version, kabar);
+    }
+    assertExpiredAddressLeadsToTheOrdersRows(kabar);
+    assertNextRecipientJoinsTheSharedRefusal(kabar);
   }
 
   /** Support can correct the address of no other waiting email. */
@@ -267,15 +323,16 @@ class UpgradeIT {
    * Checks what every archive since 9aaf265 has.
    *
    * @param others the subjects that the archive's other customers must receive
+   * @param changes Kabar's own rows in the shop's table
    */
-  private static void resumeAndAssertMimeMessages(Kabar kabar, Map<String, List<String>> others)
-      throws IOException {
+  private static void resumeAndAssertMimeMessages(
+      Kabar kabar, Map<String, List<String>> others, List<String> changes) throws IOException {
     List<String> waiting = List.of("mime2", "mime3", "mime4", "bulk1");
     Map<String, List<String>> subjects =
         new HashMap<>(Map.of("mime1", List.of(), "attention1", List.of()));
     subjects.putAll(others);
     waiting.forEach(name -> subjects.put(name, List.of(name)));
-    resumeAndAssertMessagesAndChanges(kabar, subjects);
+    resumeAndAssertMessagesAndChanges(kabar, subjects, changes);
 
     waiting.forEach(name -> assertTextIsIntact(kabar, name));
     List.of("mime3", "bulk1").forEach(key -> assertPrivate(kabar, key));
@@ -297,6 +354,7 @@ class UpgradeIT {
     assertHasMetricsOf("95fbc1c", kabar);
     assertHasMetricsOf("b4995bc", kabar);
     assertHasMetricsOf("c500626", kabar);
+    assertHasMetricsOf("72706e0", kabar);
   }
 
   private static void assertTextIsIntact(Kabar kabar, String customer) {
@@ -320,10 +378,11 @@ class UpgradeIT {
    * Checks what every archive since 33e5667 has.
    *
    * @param others the subjects that the archive's other customers must receive
+   * @param changes Kabar's own rows in the shop's table
    */
   private static void resumeAndAssertMessagesAndChanges(
-      Kabar kabar, Map<String, List<String>> others) throws IOException {
-    assertRepeatsTheLostChanges(kabar);
+      Kabar kabar, Map<String, List<String>> others, List<String> changes) throws IOException {
+    assertRepeatsTheLostChanges(kabar, Collections.frequency(changes, ERASURE));
 
     Map<String, List<String>> subjects = new HashMap<>(others);
     subjects.putAll(
@@ -345,7 +404,7 @@ class UpgradeIT {
                     "select concat_ws(' ', type, status, outcome) from kabar_outbox where type like 'kabar-%' order by id")
                 .query(String.class)
                 .list())
-        .containsExactly("kabar-erasure done", "kabar-correction done");
+        .isEqualTo(changes);
     // 33e5667 added metrics to only one service, and 9aaf265 added none.
     assertHasMetricsOf("20ffe7b", kabar);
     assertHasMetricsOf("33e5667", Kabar.NOTIFICATION, kabar);
@@ -357,14 +416,14 @@ class UpgradeIT {
     kabar.management(Kabar.NOTIFICATION).call("GET", previewOf(email), null).expect(409);
   }
 
-  private static void assertRepeatsTheLostChanges(Kabar kabar) {
+  private static void assertRepeatsTheLostChanges(Kabar kabar, int erasures) {
     ServiceClient orders = kabar.shop().orders();
-    Kabar.patiently("the erasure and the correction, and no report, are repeated")
+    Kabar.patiently("the erasures and the correction, and no report, are repeated")
         .until(
             () -> orders.get("/shop-outbox").required("recovered"),
             recovered ->
                 recovered.required("reports").asInt() == 0
-                    && recovered.required("erasures").asInt() == 1
+                    && recovered.required("erasures").asInt() == erasures
                     && recovered.required("corrections").asInt() == 1);
     Kabar.patiently("the repeated correction is committed")
         .until(

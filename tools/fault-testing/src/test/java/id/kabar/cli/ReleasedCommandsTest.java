@@ -31,7 +31,8 @@ class ReleasedCommandsTest {
         "/released/48e5e04-commands.txt",
         "/released/95fbc1c-commands.txt",
         "/released/b4995bc-commands.txt",
-        "/released/c500626-commands.txt"
+        "/released/c500626-commands.txt",
+        "/released/72706e0-commands.txt"
       })
   void commandIsThereWithItsOptions(String released) {
     CommandLine command = KABAR;

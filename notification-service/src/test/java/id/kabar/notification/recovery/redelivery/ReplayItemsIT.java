@@ -93,7 +93,10 @@ class ReplayItemsIT {
     assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 0 waiting 3 {}");
   }
 
-  /** c500626 cancels a job as 20ffe7b does. Older versions only leave their jobs behind. */
+  /**
+   * 72706e0 has the statements of c500626, which cancels a job as 20ffe7b does. Older versions only
+   * leave their jobs behind.
+   */
   @ParameterizedTest
   @CsvSource({
     "current, current",
