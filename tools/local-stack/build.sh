@@ -5,6 +5,7 @@ cli=tools/$entry
 own_libraries='service-client embedded-servers operator-cli one-server local-stack'
 parts='email-stub order-service outbox-relay notification-service'
 baselines='tools/outgrow tools/benchmarks/simple' # what only `bench` starts, beside the parts
+email_templates=notification-service/src/main/resources/email # operator-cli bundles them for `email export`
 
 # An interrupted build can leave a jar without the record that ends a zip file. Each jar is read once.
 has_truncated_jar() { # a module's folder target
@@ -20,11 +21,36 @@ is_built() { # a module's jar, which Maven writes after its libraries
   [ -f "$1" ] && ! has_truncated_jar "${1%/*}"
 }
 
-remove_interrupted_builds() { # Maven would consider their jars up to date
-  for pom in "$checkout"/*/pom.xml "$checkout"/libraries/*/pom.xml "$checkout"/tests/*/pom.xml "$checkout"/tools/*/pom.xml "$checkout"/tools/*/*/pom.xml; do
-    target=${pom%/*}/target
-    if has_truncated_jar "$target"; then rm -rf "$target"/*.jar "${target:?}/lib"; fi
+for_each_module() { # COMMAND, which gets the module's folder
+  for pom in "$checkout"/*/pom.xml "$checkout"/*/*/pom.xml "$checkout"/tools/*/*/pom.xml; do
+    "$1" "${pom%/*}"
   done
+}
+
+remove_interrupted_build() { # Maven would consider its jars up to date
+  if has_truncated_jar "$1/target"; then rm -rf "$1"/target/*.jar "$1/target/lib"; fi
+}
+
+# Any POM may change a module's libraries, except that of another service.
+has_newer_pom() { # MODULE FILE
+  for other in "$checkout/pom.xml" "$1/pom.xml" "$checkout"/*/*/pom.xml; do
+    [ ! "$other" -nt "$2" ] || return 0
+  done
+  return 1
+}
+
+# Maven never deletes the copy of a removed resource or of a replaced library. A removal changes the time of a source
+# folder, and the time of the folder classes shows when this function last emptied it.
+remove_outdated_build() { # MODULE
+  classes=$1/target/classes
+  [ -d "$classes" ] || return 0
+  case $1 in */operator-cli) bundled=$checkout/$email_templates ;; *) bundled=$1/src/main ;; esac
+  if has_newer_pom "$1" "$classes"; then
+    [ ! -d "$1/target/lib" ] || rm -rf "$1"/target/*.jar "$1/target/lib"
+  elif [ -z "$(find "$1/src/main" "$bundled" -type d -newer "$classes" 2>/dev/null)" ]; then
+    return 0
+  fi
+  rm -rf "$classes" && mkdir "$classes"
 }
 
 # A part is stale if it is not built, or a source is newer than both its jar and our last build of it.
@@ -37,7 +63,7 @@ stale() {
   case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/local-stack" ;; esac
   [ "$1" != notification-service ] || modules="$modules libraries/email-providers"
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
-  [ "$1" != "$cli" ] || sources="$sources notification-service/src/main/resources/email" # for `email export`
+  [ "$1" != "$cli" ] || sources="$sources $email_templates"
   # shellcheck disable=SC2086 # a list of words
   [ -n "$(cd "$checkout" && find $sources pom.xml -newer "$built" -newer "$marker" 2>/dev/null | head -n 1)" ]
 }
@@ -54,7 +80,7 @@ build() {
   log=$checkout/target/kabar-build.log
   mkdir -p "$checkout/target"
   printf 'Building %s; the first build takes a few minutes. Log: %s\n' "$*" "$log" >&2
-  remove_interrupted_builds
+  for_each_module remove_interrupted_build
   (
     cd "$checkout"
     # The tests of a part need test-servers to be built; they themselves are neither compiled nor run here.
@@ -111,7 +137,8 @@ before_java() {
     printf '%s\n' "$found"
     exit
   fi
-  if [ "$*" = --maven-environment ]; then # for mvnw
+  if [ "$*" = --prepare-maven ]; then # for mvnw, which evaluates the output
+    for_each_module remove_outdated_build
     # shellcheck disable=SC2086 # a list of words
     without_conflicting_options $jvm_variables MAVEN_OPTS
     exit
@@ -125,17 +152,9 @@ before_java() {
   fi
 }
 
-# Maven leaves the jars of earlier versions among the libraries, where their classes could hide the current ones.
-remove_other_versions() {
-  for module in $own_libraries; do
-    for library in "$libraries/$module"-*.jar; do
-      [ ! -f "$library" ] || [ -z "$(find "$libraries/$module"-*.jar -newer "$library")" ] || rm -f "$library"
-    done
-  done
-}
-
 build_what_is_stale() {
   needed=''
+  if needs_current_cli "$@"; then for_each_module remove_outdated_build; fi # before mvnw does, so that their parts are built
   is_built "$jar" || needed=$cli
   if needs_current_cli "$@" && stale "$cli"; then needed=$cli; fi
   if starts_services "$@"; then
@@ -147,7 +166,6 @@ build_what_is_stale() {
   # shellcheck disable=SC2086 # a list of words
   [ -z "$needed" ] || build $needed
   [ "$entry" != one-server ] || return 0
-  remove_other_versions
   case " $* " in
     *' prove '*) # it has Maven build, which may replace our jars; their copies come first on the class path
       copies=$checkout/target/prove-jars

@@ -18,6 +18,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,11 @@ class KabarScriptIT {
   private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
 
   private static final String BUILD = "the build was started";
+
+  private static final String PARTS =
+      "tools/fault-testing email-stub order-service outbox-relay notification-service";
+
+  private static final String ALL_MODULES = PARTS + " tools/operator-cli";
 
   private static final String ARCHIVE =
       "kabar-%s.jsa".formatted(System.getProperty("java.version"));
@@ -227,13 +233,7 @@ class KabarScriptIT {
   @Test
   void changedProviderRebuildsOnlyItsService() throws Exception {
     Path checkout = checkout("pulled");
-    for (String part :
-        List.of(
-            "tools/fault-testing",
-            "email-stub",
-            "order-service",
-            "outbox-relay",
-            "notification-service")) {
+    for (String part : modules(PARTS)) {
       Path target = Files.createDirectories(checkout.resolve(part).resolve("target"));
       Files.setLastModifiedTime(
           emptyJar(target.resolve(Path.of(part).getFileName() + ".jar")), FileTime.fromMillis(0));
@@ -259,19 +259,71 @@ class KabarScriptIT {
     assertThat(help.code()).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # changed by the pull                          | built again             | emptied                 | libraries replaced
+          order-service/src/main/resources/db/V2.sql     | order-service           |                         |
+          order-service/src/main/resources/db            | order-service           | order-service           |
+          order-service/pom.xml                          | order-service           | order-service           | order-service
+          notification-service/src/main/resources/email  | tools/fault-testing notification-service | notification-service tools/operator-cli |
+          pom.xml                                        | PARTS                   | PARTS tools/operator-cli | PARTS tools/operator-cli
+          tools/operator-cli/pom.xml                     | PARTS                   | PARTS tools/operator-cli | PARTS tools/operator-cli
+          """)
+  void pullLeavesNothingOfWhatItHasChanged(
+      String changed, String built, String emptied, String replaced) throws Exception {
+    Path checkout = builtLongAgo(checkout("pulled"));
+
+    String output =
+        run(checkout, Map.of("KABAR_BUILD", ""), "touch %s && ./kabar up".formatted(changed))
+            .output();
+
+    assertThat(output).contains("Building %s;".formatted(String.join(" ", modules(built))));
+    assertThat(modulesWithout(checkout, "target/classes/V1.sql")).isEqualTo(modules(emptied));
+    assertThat(modulesWithout(checkout, "target/lib/old-1.0.jar")).isEqualTo(modules(replaced));
+  }
+
   @Test
-  void jarOfAnEarlierVersionLeavesTheClassPath() throws Exception {
-    Path checkout = checkout("pulled");
-    Path lib = Files.createDirectories(checkout.resolve("tools/fault-testing/target/lib"));
-    emptyJar(lib.resolveSibling("fault-testing.jar"));
-    Path earlier = emptyJar(lib.resolve("local-stack-1.9.0.jar"));
-    Files.setLastModifiedTime(earlier, FileTime.fromMillis(0));
-    Path current = emptyJar(lib.resolve("local-stack-1.10.0.jar"));
+  void mavenWrapperRemovesOutdatedOutputOnce() throws Exception {
+    Path checkout = builtLongAgo(checkoutWithWrapper());
 
-    run(checkout, Map.of(), "./kabar --version");
+    Run first =
+        run(checkout, Map.of(), "touch -t 200001010000 order-service/pom.xml && ./mvnw --version");
 
-    assertThat(earlier).doesNotExist();
-    assertThat(current).exists();
+    assertThat(first.code()).as(first.output()).isZero();
+    assertThat(modulesWithout(checkout, "target/lib/old-1.0.jar")).containsExactly("order-service");
+    run(checkout, Map.of(), "touch order-service/target/classes/V1.sql && ./kabar --prepare-maven");
+    assertThat(modulesWithout(checkout, "target/classes/V1.sql")).isEmpty();
+  }
+
+  private static Path builtLongAgo(Path checkout) throws IOException {
+    Files.createFile(checkout.resolve("pom.xml"));
+    Files.createDirectories(checkout.resolve("notification-service/src/main/resources/email"));
+    for (String name : modules(ALL_MODULES)) {
+      Path module = checkout.resolve(name);
+      emptyJar(builtJar(module).resolveSibling("lib/old-1.0.jar"));
+      Files.createFile(Files.createDirectories(module.resolve("target/classes")).resolve("V1.sql"));
+      Files.createFile(
+          Files.createDirectories(module.resolve("src/main/resources/db")).resolve("V2.sql"));
+    }
+    try (Stream<Path> files = Files.walk(checkout)) {
+      for (Path file : files.toList()) {
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+      }
+    }
+    return checkout;
+  }
+
+  private static List<String> modulesWithout(Path checkout, String file) {
+    return modules(ALL_MODULES).stream()
+        .filter(module -> Files.notExists(checkout.resolve(module).resolve(file)))
+        .toList();
+  }
+
+  private static List<String> modules(String names) {
+    return names == null ? List.of() : List.of(names.replace("PARTS", PARTS).split(" "));
   }
 
   @ParameterizedTest
