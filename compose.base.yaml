@@ -48,7 +48,7 @@ services:
     mem_limit: 384m
 
   kafka: # the image writes its configuration at startup and needs a writable root file system
-    image: apache/kafka:4.2.1
+    image: apache/kafka:4.2.2
     restart: unless-stopped
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]

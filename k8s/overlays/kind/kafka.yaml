@@ -24,7 +24,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: kafka
-          image: apache/kafka:4.2.1
+          image: apache/kafka:4.2.2
           ports:
             - {name: kafka, containerPort: 9092}
           env:

@@ -40,7 +40,7 @@ class NotificationServiceTestcontainersIT {
   static final PostgreSQLContainer postgres = new PostgreSQLContainer("postgres:18-alpine");
 
   @Container @ServiceConnection
-  static final KafkaContainer kafka = new KafkaContainer("apache/kafka:4.2.1");
+  static final KafkaContainer kafka = new KafkaContainer("apache/kafka:4.2.2");
 
   @RegisterExtension
   static final WireMockExtension provider =

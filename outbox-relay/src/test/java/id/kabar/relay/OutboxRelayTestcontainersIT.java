@@ -37,7 +37,7 @@ class OutboxRelayTestcontainersIT {
       new PostgreSQLContainer("postgres:18-alpine").withUsername("outbox_relay");
 
   @Container @ServiceConnection
-  static final KafkaContainer kafka = new KafkaContainer("apache/kafka:4.2.1");
+  static final KafkaContainer kafka = new KafkaContainer("apache/kafka:4.2.2");
 
   @Test
   void publishesACommittedEvent(

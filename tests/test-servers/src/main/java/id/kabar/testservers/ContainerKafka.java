@@ -12,7 +12,7 @@ import org.testcontainers.kafka.KafkaContainer;
 
 final class ContainerKafka extends TestKafka {
 
-  static final String IMAGE = "apache/kafka:4.2.1";
+  static final String IMAGE = "apache/kafka:4.2.2";
   private static final int PORT_INSIDE = 9092;
 
   private final KafkaContainer container =
