@@ -6,7 +6,7 @@
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
-		<version>4.1.3</version>
+		<version>4.2.1</version>
 		<relativePath/>
 	</parent>
 
@@ -76,22 +76,16 @@
 		<test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.access>
 		<project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
-		<!-- One version for the clients and the embedded broker; below 4.2 an expired batch may reach the wrong topic (CVE-2026-35554) -->
-		<kafka.version>4.2.1</kafka.version>
-		<!-- The versions that Kafka and Spring Boot choose for these four have published vulnerabilities -->
+		<!-- The versions that Kafka chooses for these three have published vulnerabilities -->
 		<lz4-java.version>1.14.1</lz4-java.version>
 		<snappy-java.version>1.1.10.12</snappy-java.version>
 		<zstd-jni.version>1.5.7-28</zstd-jni.version>
-		<opentelemetry.version>1.68.0</opentelemetry.version>
-		<!-- Patches that this Spring Boot lacks. Its Tomcat responds with 500 to more than ten accepted languages -->
-		<tomcat.version>11.0.30</tomcat.version>
-		<postgresql.version>42.7.15</postgresql.version>
+		<!-- Patches that this Spring Boot lacks -->
 		<jackson-bom.version>3.1.10</jackson-bom.version>
 		<jackson-2-bom.version>2.21.10</jackson-2-bom.version>
-		<jackson-yaml.version>3.1.9</jackson-yaml.version> <!-- the newest available; only json-schema-validator uses it, in tests -->
 		<oldest-spring-boot.version>3.5.16</oldest-spring-boot.version> <!-- the starter is also tested on it -->
 		<selenium.version>4.52.0</selenium.version>
-		<springdoc.version>3.1.1</springdoc.version>
+		<springdoc.version>3.3.1</springdoc.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
 		<test.processes>1</test.processes>
 		<slow-test.processes>1</slow-test.processes>
@@ -113,14 +107,13 @@
 		<embedded-postgres-binaries.version>18.6.0</embedded-postgres-binaries.version>
 		<archunit.version>1.5.1</archunit.version>
 		<json-schema-validator.version>3.0.9</json-schema-validator.version>
-		<debezium.version>3.6.1.Final</debezium.version>
+		<debezium.version>3.7.1.Final</debezium.version>
 		<kubernetes-model.version>8.0.0</kubernetes-model.version>
 
 		<error-prone.version>2.52.0</error-prone.version>
 		<nullaway.version>0.14.3</nullaway.version>
 		<plexus-compiler.version>2.16.2</plexus-compiler.version>
 		<checker-qual.version>3.55.1</checker-qual.version>
-		<jspecify.version>1.0.1</jspecify.version>
 		<jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
 		<jacoco.version>0.8.15</jacoco.version>
 		<spotless.version>3.11.0</spotless.version>
@@ -372,19 +365,9 @@
 				<version>${json-schema-validator.version}</version>
 			</dependency>
 			<dependency>
-				<groupId>tools.jackson.dataformat</groupId>
-				<artifactId>jackson-dataformat-yaml</artifactId>
-				<version>${jackson-yaml.version}</version>
-			</dependency>
-			<dependency>
 				<groupId>org.checkerframework</groupId>
 				<artifactId>checker-qual</artifactId>
 				<version>${checker-qual.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.jspecify</groupId>
-				<artifactId>jspecify</artifactId>
-				<version>${jspecify.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>at.yawk.lz4</groupId>

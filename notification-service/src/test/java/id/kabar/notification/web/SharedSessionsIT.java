@@ -30,6 +30,7 @@ class SharedSessionsIT extends SeveralInstances {
         ServiceClient.of(
             start(
                     "operator.pause-after-failure=1h",
+                    "server.forward-headers-strategy=native",
                     "operator.users.reset.password=changed",
                     "operator.users.demoted.password=secret",
                     "operator.users.demoted.role=support")
@@ -68,5 +69,17 @@ class SharedSessionsIT extends SeveralInstances {
     assertThat(Session.submit(second, "operator", "other").status()).isEqualTo(429);
     assertThat(mistyped.call("GET", "/me", null).status()).isEqualTo(429);
     assertThat(known.call("GET", "/me", null).status()).isEqualTo(200);
+  }
+
+  /** Spring Boot has deprecated the documented setting; it needs an alias once this fails. */
+  @Test
+  void clientsBehindAReverseProxyHaveTheirOwnThrottles() {
+    ServiceClient guessing = second.with("X-Forwarded-For", "192.0.2.1");
+    ServiceClient other = second.with("X-Forwarded-For", "192.0.2.2");
+
+    assertThat(Session.submit(guessing, "operator", "wrong").status()).isEqualTo(401);
+
+    assertThat(Session.submit(guessing, "operator", "other").status()).isEqualTo(429);
+    assertThat(Session.submit(other, "operator", "other").status()).isEqualTo(401);
   }
 }

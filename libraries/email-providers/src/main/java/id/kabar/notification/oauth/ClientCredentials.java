@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.security.oauth2.client.endpoint.OAuth2ClientCredentialsGrantRequest;
 import org.springframework.security.oauth2.client.endpoint.RestClientClientCredentialsTokenResponseClient;
@@ -73,7 +74,11 @@ public final class ClientCredentials {
                     converters
                         .addCustomConverter(new FormHttpMessageConverter())
                         .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
-            .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+            .defaultStatusHandler(
+                HttpStatusCode::isError,
+                (sent, response) ->
+                    new OAuth2ErrorResponseErrorHandler()
+                        .handleError(sent.getURI(), sent.getMethod(), response))
             .build());
     issuer.setParametersCustomizer(parameters -> parameters.setAll(client.parameters()));
   }

@@ -2,13 +2,13 @@ package id.kabar.operators.openapi;
 
 import static id.kabar.operators.openapi.RecordSchemas.ofType;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.parameters.Parameter;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springdoc.core.customizers.OpenApiCustomizer;
-import org.springdoc.core.providers.ObjectMapperProvider;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
 import org.springframework.core.env.Environment;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Adds what a generated client needs: required and nullable fields, errors, and operator
@@ -38,15 +36,8 @@ public class OpenApiConventions {
   private static final String GROWING_LISTS =
       "Lists of values, such as states and reasons, can grow, so clients must accept values that they do not know.";
 
-  /**
-   * springdoc inspects types with Jackson 2, which fails on the overloaded setters of ObjectNode.
-   */
-  @JsonAutoDetect(setterVisibility = JsonAutoDetect.Visibility.NONE)
-  private interface WithoutSetters {}
-
   @Bean
-  ModelConverter recordSchemas(ObjectProvider<ObjectMapperProvider> mappers) {
-    mappers.ifAvailable(it -> it.jsonMapper().addMixIn(ObjectNode.class, WithoutSetters.class));
+  ModelConverter recordSchemas() {
     return new RecordSchemas();
   }
 
@@ -61,6 +52,7 @@ public class OpenApiConventions {
       api.setSecurity(List.of(new SecurityRequirement().addList("operator")));
       List<Operation> operations =
           api.getPaths().values().stream().flatMap(path -> path.readOperations().stream()).toList();
+      operations.forEach(OpenApiConventions::describeRequest);
       operations.forEach(OpenApiConventions::describeResponses);
       addProblemSchemas(api);
       Set<String> requests = requestSchemas(operations);
@@ -80,6 +72,24 @@ public class OpenApiConventions {
         .map(media -> media.getSchema().get$ref())
         .filter(Objects::nonNull)
         .collect(Collectors.toSet());
+  }
+
+  /**
+   * springdoc lets an optional parameter be null, which no URL can express, and describes a
+   * free-form body as an object without fields.
+   */
+  private static void describeRequest(Operation operation) {
+    Stream.ofNullable(operation.getParameters())
+        .flatMap(List::stream)
+        .<Schema<?>>map(Parameter::getSchema)
+        .flatMap(schema -> Stream.ofNullable(schema.getTypes()))
+        .forEach(types -> types.remove("null"));
+    Stream.ofNullable(operation.getRequestBody())
+        .flatMap(body -> body.getContent().values().stream())
+        .<Schema<?>>map(MediaType::getSchema)
+        .filter(
+            schema -> Set.of("object").equals(schema.getTypes()) && schema.getProperties() == null)
+        .forEach(schema -> schema.setAdditionalProperties(true));
   }
 
   private static void describeResponses(Operation operation) {
