@@ -1253,6 +1253,7 @@ CREATE TABLE public.corrected_order_state (
     completed_on text,
     next_since timestamp with time zone,
     orders_restored_at timestamp with time zone,
+    next_cursor uuid DEFAULT '00000000-0000-0000-0000-000000000000'::uuid NOT NULL,
     CONSTRAINT corrected_order_state_only_row CHECK (only_row)
 );
 

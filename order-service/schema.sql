@@ -20,6 +20,18 @@ CREATE FUNCTION public.address_keys(VARIADIC text[]) RETURNS text[]
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
     RETURN ARRAY(SELECT public.address_key(address.address) AS address_key FROM unnest($1) address(address) UNION SELECT 'erased'::text FROM unnest($1) address(address) WHERE (address.address ~~ '%@kabar.invalid'::text));
 
+CREATE FUNCTION public.assign_position() RETURNS trigger
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    AS $$
+begin
+	-- Held until the commit is visible, so no change can appear behind one that a reader has seen. It is the transaction's
+	-- last lock, because a deferred trigger that another has queued runs after all those that the statements have queued.
+	perform pg_advisory_xact_lock(hashtext('address_change'));
+	update public.address_change set position = nextval('public.address_change_position') where token = new.token;
+	return null;
+end $$;
+
 CREATE FUNCTION public.is_later(id bigint, ms bigint, other_id bigint, other_ms bigint) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN (COALESCE((id > other_id), false) OR (ms > other_ms));
@@ -188,6 +200,18 @@ begin
     select id, exists (select from email_request where kind = its_kind and key = its_key)
     into namespace, taken
     from event_id_namespace;
+end $$;
+
+CREATE FUNCTION public.log_address_change() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+	if tg_argv[0] = 'REJECTED_CORRECTION' then
+		insert into public.address_change (kind, report_id) values (tg_argv[0], new.id);
+	else
+		insert into public.address_change (kind, order_id) values (tg_argv[0], new.order_id);
+	end if;
+	return null;
 end $$;
 
 CREATE FUNCTION public.name_endings(text) RETURNS text[]
@@ -595,6 +619,25 @@ CREATE FUNCTION public.uncompared_restore() RETURNS timestamp with time zone
     LANGUAGE sql STABLE
     RETURN (SELECT min(outbox_audit.at) AS min FROM public.outbox_audit, public.row_comparison WHERE ((outbox_audit.action = 'restore'::text) AND (outbox_audit.at > COALESCE(row_comparison.compared_at, '-infinity'::timestamp with time zone))));
 
+-- The corrections, rejected corrections and erasures in the order of their commits, for notification-service.
+CREATE TABLE public.address_change (
+    token uuid DEFAULT gen_random_uuid() NOT NULL,
+    "position" bigint,
+    kind text NOT NULL,
+    order_id uuid,
+    report_id bigint,
+    CONSTRAINT address_change_kind_check CHECK ((kind = ANY (ARRAY['CORRECTION'::text, 'ERASURE'::text, 'REJECTED_CORRECTION'::text])))
+);
+
+CREATE SEQUENCE public.address_change_position
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+ALTER SEQUENCE public.address_change_position OWNED BY public.address_change."position";
+
 -- When an order last had a correction, even one to the same address.
 CREATE TABLE public.address_confirmation (
     order_id uuid NOT NULL,
@@ -918,6 +961,12 @@ CREATE TABLE public.shop_erasure (
     address_ids uuid[]
 );
 
+ALTER TABLE ONLY public.address_change
+    ADD CONSTRAINT address_change_pkey PRIMARY KEY (token);
+
+ALTER TABLE ONLY public.address_change
+    ADD CONSTRAINT address_change_position_key UNIQUE ("position");
+
 ALTER TABLE ONLY public.address_confirmation
     ADD CONSTRAINT address_confirmation_pkey PRIMARY KEY (order_id);
 
@@ -1152,6 +1201,8 @@ CREATE STATISTICS public.email_request_international_address ON (recipient || lo
 
 CREATE STATISTICS public.orders_international_address ON (customer_email || lower(customer_email)) FROM public.orders;
 
+CREATE CONSTRAINT TRIGGER assign_position AFTER INSERT ON public.address_change DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION public.assign_position();
+
 CREATE TRIGGER attachments_erased AFTER INSERT ON public.erased_order FOR EACH ROW EXECUTE FUNCTION public.erase_attachments_of_order();
 
 CREATE TRIGGER declare_shop_restore AFTER UPDATE OF untraced_at ON public.row_comparison FOR EACH ROW WHEN (((current_setting('application_name'::text) = 'psql'::text) AND (new.untraced_at = now()))) EXECUTE FUNCTION public.declare_shop_restore_by_update();
@@ -1159,6 +1210,14 @@ CREATE TRIGGER declare_shop_restore AFTER UPDATE OF untraced_at ON public.row_co
 CREATE TRIGGER emails_erased AFTER INSERT ON public.erased_order FOR EACH ROW EXECUTE FUNCTION public.erase_emails_of_order();
 
 CREATE TRIGGER feed_entries_deleted AFTER DELETE ON public.event_feed REFERENCING OLD TABLE AS deleted FOR EACH STATEMENT EXECUTE FUNCTION public.event_feed_expire();
+
+CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT OR UPDATE ON public.address_confirmation DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION public.log_address_change('CORRECTION');
+
+CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT ON public.address_correction DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION public.log_address_change('CORRECTION');
+
+CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT ON public.erased_order DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION public.log_address_change('ERASURE');
+
+CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT OR UPDATE OF order_number ON public.rejected_report DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN ((new.kind = 'correction'::text)) EXECUTE FUNCTION public.log_address_change('REJECTED_CORRECTION');
 
 CREATE CONSTRAINT TRIGGER order_erased AFTER UPDATE OF customer_email ON public.orders DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (((new.customer_email = 'erased@kabar.invalid'::text) AND (old.customer_email <> new.customer_email))) EXECUTE FUNCTION public.list_erased_order();
 

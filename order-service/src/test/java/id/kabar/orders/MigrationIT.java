@@ -115,6 +115,36 @@ class MigrationIT {
         .containsExactlyInAnyOrder("1 true", "2 true");
   }
 
+  @Test
+  void logOfAddressChangesBeginsWithTheEarlierOnesInTheOrderOfTheirTimes() {
+    Database database = TestPostgres.shared().freshDatabase("changes", "order_service");
+    flyway(database, "outbox_relay").target("340").load().migrate();
+    database.execute(
+        """
+        insert into orders (id, customer_email, total_amount, currency, status, created_at, version)
+        select gen_random_uuid(), 'ani@example.com', amount, 'IDR', 'PENDING', now(), 0 from generate_series(1, 3) amount;
+        insert into address_correction (order_id, corrected_at) select id, '2001-01-01Z' from orders where total_amount < 3;
+        insert into address_confirmation select id, '2001-01-04Z', null, '{}' from orders where total_amount = 2;
+        insert into erased_order select id, '{}', '2001-01-02Z' from orders where total_amount = 3;
+        insert into rejected_report (kind, order_number, problem, last_at)
+        values ('correction', 'A', '{}', '2001-01-03Z'), ('payment', 'B', '{}', '2001-01-03Z')
+        """);
+
+    migrate(database, "outbox_relay");
+    database.execute(
+        "insert into erased_order select id, '{}', 'epoch' from orders where total_amount = 1");
+
+    assertThat(
+            database.texts(
+                """
+                select concat_ws(' ', c.kind, total_amount, r.order_number)
+                from address_change c left join orders o on o.id = c.order_id left join rejected_report r on r.id = report_id
+                order by position
+                """))
+        .containsExactly(
+            "CORRECTION 1", "ERASURE 3", "REJECTED_CORRECTION A", "CORRECTION 2", "ERASURE 1");
+  }
+
   private static int migrate(Database database, String relayRole) {
     return flyway(database, relayRole).load().migrate().migrationsExecuted;
   }

@@ -35,14 +35,16 @@ final class CorrectedOrderTable {
    * @param completedOn the value of {@code database} when order-service's list was stored
    * @param database changes with every restart, failover and restore
    * @param rewound whether a restore was detected since the table has existed
-   * @param nextSince the cursor into order-service's list; null for its beginning
-   * @param ordersRestoredAt the restore of order-service's database that the cursor follows
+   * @param nextCursor the last stored change of order-service's list
+   * @param nextSince replaces the cursor for 0.10.0 of either service; null for the beginning
+   * @param ordersRestoredAt the restore of order-service's database that this time follows
    */
   record State(
       long revision,
       @Nullable String completedOn,
       String database,
       boolean rewound,
+      UUID nextCursor,
       @Nullable Instant nextSince,
       @Nullable Instant ordersRestoredAt) {
 
@@ -107,6 +109,8 @@ final class CorrectedOrderTable {
     Instant restoredAt = page.restoredAt() == null ? state.ordersRestoredAt() : page.restoredAt();
     jdbc.sql(ADD + ";" + FINISH_PAGE)
         .param("entries", rows(page.entries()))
+        .param("cursor", state.nextCursor())
+        .param("nextCursor", page.nextCursor())
         .param("since", Objects.toString(state.nextSince(), null))
         .param("next", page.next().toString())
         .param("ordersRestoredAt", Objects.toString(restoredAt, null))
@@ -131,7 +135,9 @@ final class CorrectedOrderTable {
 
   /** Makes all instances request the whole list, and emails wait for its last page. */
   void startOver() {
-    jdbc.sql("update corrected_order_state set next_since = null, completed_on = ''").update();
+    jdbc.sql(
+            "update corrected_order_state set next_cursor = default, next_since = null, completed_on = ''")
+        .update();
   }
 
   /** Has no effect on a database that has changed since the state was read. */

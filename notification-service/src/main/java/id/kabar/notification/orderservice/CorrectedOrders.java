@@ -31,8 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
  * queue behind the very events that it corrects. The stored copy only grows, so it survives a
  * restore of order-service's database. Its cursor is stored with it, so whatever a restore removes
  * here is requested again, and the {@link RecentEntries} are written back in case both have lost
- * them. Sending depends on the request only if the stored list may lack entries, or while
- * order-service recovers its own from the shop's outbox.
+ * them. Sending depends on the request only if a restore may have removed entries, while more pages
+ * follow, or while order-service recovers its own list from the shop's outbox.
  */
 @Component
 public class CorrectedOrders {
@@ -48,8 +48,8 @@ public class CorrectedOrders {
   /** Small enough for the timeout. */
   private static final int PAGE_SIZE = 500;
 
-  /** Without new entries, the cursor moves only by this much, so most requests write nothing. */
-  private static final Duration CURSOR_STEP = Duration.ofSeconds(30);
+  /** Without changes, the stored time moves only by this much, so most requests write nothing. */
+  private static final Duration TIME_STEP = Duration.ofSeconds(30);
 
   private static final String UNAVAILABLE =
       "the list of corrected and erased orders is unavailable";
@@ -58,9 +58,7 @@ public class CorrectedOrders {
     NOTHING,
     PART,
     ALL,
-    /**
-     * A restore has replaced order-service's list, which may have new entries before the cursor.
-     */
+    /** A restore or failover has replaced order-service's list, so the cursor does not apply. */
     OTHER_LIST
   }
 
@@ -165,7 +163,7 @@ public class CorrectedOrders {
   public void requireCurrent() {
     if (!forSending(this::refreshIfStale)) {
       throw new OrderLookupFailed(
-          "the database was restarted or restored, and emails wait for the list of corrected and erased orders: "
+          "emails wait for the list of corrected and erased orders: "
               + client
                   .failure()
                   .orElse(
@@ -180,8 +178,8 @@ public class CorrectedOrders {
    * Refreshes the list, by at most one page, unless that was just done. Call it outside a
    * transaction.
    *
-   * @return false if a restore may have removed entries, and order-service has not returned its
-   *     last page since
+   * @return false if more pages follow, or if a restore may have removed entries and order-service
+   *     has not returned its last page since
    */
   public boolean refreshIfStale() {
     if (isDue(refreshAt)) {
@@ -225,6 +223,7 @@ public class CorrectedOrders {
     }
     current =
         !recovering
+            && received != Received.PART
             && (received == Received.ALL || !client.isConfigured() || !state.mayHaveLostEntries());
     refreshAt = System.nanoTime() + MAX_AGE.toNanos();
     return received;
@@ -250,26 +249,24 @@ public class CorrectedOrders {
           client.list(
               ListPage.class,
               TIMEOUT,
-              "/corrected-orders?since={since}&limit={limit}",
+              "/corrected-orders?cursor={cursor}&since={since}&limit={limit}",
+              state.nextCursor(),
               since,
               PAGE_SIZE);
     } catch (OrderServiceException e) {
       requestAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
       return Received.NOTHING;
     }
-    // order-service 0.9.0 does not report a restore, so its cursor may precede any of them.
-    if (state.nextSince() != null
-        && page.restoredAt() != null
-        && !page.restoredAt().equals(requireNonNullElse(state.ordersRestoredAt(), Instant.EPOCH))) {
+    if (Boolean.TRUE.equals(page.unknownCursor()) || wasRestored(state, page)) {
       return Received.OTHER_LIST;
     }
     boolean more = Boolean.TRUE.equals(page.more());
-    // Consecutive pages overlap.
     List<ListEntry> added = page.entries().stream().filter(recent::isNew).toList();
     if (more
+        || !state.nextCursor().equals(requireNonNullElse(page.nextCursor(), state.nextCursor()))
         || !added.isEmpty()
         || !page.erasedFormerAddresses().isEmpty()
-        || Duration.between(since, page.next()).abs().compareTo(CURSOR_STEP) > 0) {
+        || Duration.between(since, page.next()).abs().compareTo(TIME_STEP) > 0) {
       boolean addressChanged = added.stream().anyMatch(it -> it.digest() != null);
       table.addPage(state, page, addressChanged ? page.orderIds() : List.of());
       if (!more) { // old pages would displace entries that order-service has lost
@@ -278,6 +275,13 @@ public class CorrectedOrders {
     }
     recovering = Boolean.TRUE.equals(page.recovering());
     return more ? Received.PART : Received.ALL;
+  }
+
+  /** The stored time then no longer applies. Without a stored restore, it may precede any. */
+  private static boolean wasRestored(State state, ListPage page) {
+    return state.nextSince() != null
+        && page.restoredAt() != null
+        && !page.restoredAt().equals(requireNonNullElse(state.ordersRestoredAt(), Instant.EPOCH));
   }
 
   private <T> T locked(Supplier<T> action) {

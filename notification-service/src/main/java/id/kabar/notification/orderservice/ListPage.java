@@ -11,7 +11,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A response of order-service's {@code GET /corrected-orders}. */
+/**
+ * A response of order-service's {@code GET /corrected-orders}.
+ *
+ * @param nextCursor null from 0.10.0, which ignores the cursor and lists the changes since a time
+ */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record ListPage(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> orderIds,
@@ -24,7 +28,9 @@ record ListPage(
     @Nullable Boolean recovering,
     @Nullable Instant restoredAt,
     Instant next,
-    @Nullable Boolean more) {
+    @Nullable Boolean more,
+    @Nullable UUID nextCursor,
+    @Nullable Boolean unknownCursor) {
 
   List<ListEntry> entries() {
     return Stream.of(

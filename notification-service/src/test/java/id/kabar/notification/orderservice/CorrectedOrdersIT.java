@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -45,6 +46,10 @@ class CorrectedOrdersIT {
 
   private static final Instant EARLIER = Instant.parse("2026-01-01T00:00:00Z");
   private static final Instant LATER = EARLIER.plusSeconds(3600);
+
+  private static final UUID BEGINNING = new UUID(0, 0);
+  private static final UUID FIRST = new UUID(0, 1);
+  private static final UUID SECOND = new UUID(0, 2);
 
   private static GivenStore store;
   private static CorrectedOrderTasks tasks;
@@ -70,6 +75,7 @@ class CorrectedOrdersIT {
   @BeforeEach
   void backUpBeforeACorrectionAndAnErasure() {
     run("truncate corrected_order, confirmed_address, corrected_order_task");
+    run("update corrected_order_state set next_cursor = default");
     respond(list(""));
     startInstance();
     run("drop table if exists backup; create table backup as table corrected_order_state");
@@ -86,7 +92,7 @@ class CorrectedOrdersIT {
 
     assertThatThrownBy(instance::requireCurrent)
         .isInstanceOfSatisfying(OrderLookupFailed.class, e -> assertThat(e.isPermanent()).isFalse())
-        .hasMessageContainingAll("restored", "HTTP 503");
+        .hasMessageContainingAll("emails wait", "HTTP 503");
     ORDER_SERVICE.removeStub(outage);
     instance.refresh();
     assertKnowsBoth(instance);
@@ -283,16 +289,19 @@ class CorrectedOrdersIT {
     assertThat(running.isErased(old, null, null)).isTrue();
   }
 
-  @Test
-  void pageDoesNotMoveACursorThatAFailoverHasMovedBack() {
+  @ParameterizedTest
+  @ValueSource(strings = {"next_since = '2026-01-01Z'", "next_cursor = gen_random_uuid()"})
+  void pageDoesNotMoveACursorThatAFailoverHasMovedBack(String failover) {
     var table = new CorrectedOrderTable(jdbc);
     CorrectedOrderTable.State beforeRequest = table.state();
-    setCursor(EARLIER);
+    run("update corrected_order_state set " + failover);
+    CorrectedOrderTable.State movedBack = table.state();
 
-    String page = "{\"next\":\"%s\"}".formatted(Instant.now());
+    String page = "{\"next\":\"%s\",\"nextCursor\":\"%s\"}".formatted(Instant.now(), FIRST);
     table.addPage(beforeRequest, JsonMapper.shared().readValue(page, ListPage.class), List.of());
 
-    assertThat(table.state().nextSince()).isEqualTo(EARLIER);
+    assertThat(table.state().nextSince()).isEqualTo(movedBack.nextSince());
+    assertThat(table.state().nextCursor()).isEqualTo(movedBack.nextCursor());
   }
 
   @Test
@@ -350,6 +359,45 @@ class CorrectedOrdersIT {
 
     assertKnowsBoth(instance);
     assertThat(new CorrectedOrderTable(jdbc).state().nextSince()).isEqualTo(LATER);
+  }
+
+  @Test
+  void newInstanceContinuesAfterTheLastChangeEvenIfThatAddedNothing() {
+    startInstance();
+    respond(list("'orderIds':['%s'],'nextCursor':'%s',".formatted(corrected, FIRST)));
+    startInstance();
+    respond(list("")); // as order-service 0.10.0 does
+    setCursor(EARLIER);
+    startInstance();
+
+    assertThat(new CorrectedOrderTable(jdbc).state().nextCursor()).isEqualTo(FIRST);
+  }
+
+  @Test
+  void emailsWaitForTheWholeListIfOrderServiceDoesNotKnowTheCursor() {
+    store.run("update corrected_order_state set next_cursor = ?", SECOND);
+    respondAfter(SECOND, list("'unknownCursor':true,"));
+    respondAfter(BEGINNING, serviceUnavailable());
+    CorrectedOrders instance = startInstance();
+    assertThat(instance.refreshIfStale()).isFalse();
+
+    respondAfter(
+        BEGINNING,
+        list("'orderIds':['%s'],'more':true,'nextCursor':'%s',".formatted(corrected, FIRST)));
+    respondAfter(
+        FIRST, list("'erasedOrderIds':['%s'],'nextCursor':'%s',".formatted(erased, FIRST)));
+    instance.refresh();
+
+    assertKnowsBoth(instance);
+  }
+
+  @Test
+  void emailsWaitWhileMorePagesFollowButNotWhileOrderServiceIsUnavailable() {
+    respondAfter(BEGINNING, list("'more':true,'nextCursor':'%s',".formatted(FIRST)));
+    respondAfter(FIRST, serviceUnavailable());
+
+    assertThat(newInstance().refreshIfStale()).isFalse();
+    assertThat(newInstance().refreshIfStale()).isTrue();
   }
 
   @Test
@@ -419,10 +467,14 @@ class CorrectedOrdersIT {
   }
 
   private static CorrectedOrders startInstance() {
-    String url = "http://127.0.0.1:" + ORDER_SERVICE.port();
-    var instance = new CorrectedOrders(GivenClient.with(Map.of("orders.url", url)), jdbc);
+    CorrectedOrders instance = newInstance();
     instance.refresh();
     return instance;
+  }
+
+  private static CorrectedOrders newInstance() {
+    String url = "http://127.0.0.1:" + ORDER_SERVICE.port();
+    return new CorrectedOrders(GivenClient.with(Map.of("orders.url", url)), jdbc);
   }
 
   private static ResponseDefinitionBuilder list(String fields) {
@@ -431,6 +483,11 @@ class CorrectedOrdersIT {
 
   private static void respond(ResponseDefinitionBuilder response) {
     ORDER_SERVICE.stubFor(get(anyUrl()).willReturn(response));
+  }
+
+  private static void respondAfter(UUID cursor, ResponseDefinitionBuilder response) {
+    ORDER_SERVICE.stubFor(
+        get(anyUrl()).withQueryParam("cursor", equalTo(cursor.toString())).willReturn(response));
   }
 
   private static void respondToPage(Instant since, String json) {

@@ -1,5 +1,6 @@
 package id.kabar.orders.order.correction;
 
+import id.kabar.support.database.SqlFile;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -18,15 +19,22 @@ import org.springframework.stereotype.Component;
 @Component
 public class AddressChanges {
 
-  /** Covers a change that commits late, and the clocks of other instances. */
+  private static final String AFTER = SqlFile.read(AddressChanges.class, "changes-after.sql");
+  private static final String SINCE = SqlFile.read(AddressChanges.class, "changes-since.sql");
+
+  private static final UUID BEGINNING = new UUID(0, 0);
+
+  /** For a reader without a cursor. Covers most late commits, and the clocks of other instances. */
   private static final Duration OVERLAP = Duration.ofMinutes(2);
 
   /**
-   * The changes of a period. An order can appear on several pages.
+   * Some changes. An order can appear on several pages.
    *
-   * @param next the start of the next period
-   * @param more whether the limit ended the period early
+   * @param next the time from which a reader without a cursor continues
+   * @param more whether the limit ended the page early
    * @param failedCorrections the order numbers of rejected correction rows
+   * @param nextCursor null if the request had no cursor
+   * @param unknownCursor whether the page starts at the beginning instead of the given cursor
    */
   public record Page(
       List<UUID> orderIds,
@@ -35,7 +43,9 @@ public class AddressChanges {
       List<UUID> erasedEventIds,
       Instant next,
       boolean more,
-      List<String> failedCorrections) {}
+      List<String> failedCorrections,
+      @Nullable UUID nextCursor,
+      boolean unknownCursor) {}
 
   private final JdbcClient jdbc;
   private final Clock clock;
@@ -45,14 +55,19 @@ public class AddressChanges {
     this.clock = clock;
   }
 
-  /** Starts at the beginning if the time is missing or impossible. The limit is approximate. */
-  public Page since(@Nullable Instant since, @Nullable Integer limit) {
+  /**
+   * Continues after the cursor, in the order of the commits. Without one, it starts at the time, or
+   * at the beginning if that is missing or impossible.
+   */
+  public Page page(@Nullable UUID cursor, @Nullable Instant since, @Nullable Integer limit) {
     Instant now = clock.instant();
     Instant from =
         since == null || since.isBefore(Instant.EPOCH) || since.isAfter(now)
             ? Instant.EPOCH
             : since;
-    return jdbc.sql(CorrectionSql.CORRECTED_SINCE)
+    return jdbc.sql(cursor == null ? SINCE : AFTER)
+        .param("cursor", cursor)
+        .param("beginning", BEGINNING)
         .param("since", from.atOffset(ZoneOffset.UTC))
         .param("limit", limit == null ? 0 : limit)
         .param("now", now.atOffset(ZoneOffset.UTC))
@@ -66,7 +81,9 @@ public class AddressChanges {
                     ids(row, 4),
                     row.getObject(5, OffsetDateTime.class).toInstant(),
                     row.getBoolean(6),
-                    List.of((String[]) row.getArray(7).getArray())))
+                    List.of((String[]) row.getArray(7).getArray()),
+                    row.getObject(8, UUID.class),
+                    row.getBoolean(9)))
         .single();
   }
 

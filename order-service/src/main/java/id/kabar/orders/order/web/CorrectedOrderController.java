@@ -55,7 +55,13 @@ class CorrectedOrderController {
       @Schema(
               description =
                   "The latest restore of the database, or 1970. If it changes, read the list again without `since`")
-          Instant restoredAt) {}
+          Instant restoredAt,
+      @Schema(description = "The `cursor` of the next request, if this one had a `cursor`")
+          @Nullable UUID nextCursor,
+      @Schema(
+              description =
+                  "Whether a restore or failover has lost the change of `cursor`. The list then starts at its beginning")
+          boolean unknownCursor) {}
 
   private final AddressChanges changes;
   private final RecoveryState recovery;
@@ -71,17 +77,22 @@ class CorrectedOrderController {
   @ApiResponse(responseCode = "200", description = "The ids of the orders and their events")
   @GetMapping(path = "/corrected-orders", produces = MediaType.APPLICATION_JSON_VALUE)
   CorrectedOrders listCorrectedOrders(
+      @Parameter(
+              description =
+                  "The previous `nextCursor`, or the nil UUID for the beginning. Unlike `since`, it misses no change.")
+          @RequestParam(required = false)
+          @Nullable UUID cursor,
       @RequestParam(required = false) @Nullable Instant since,
       @Parameter(
               description =
-                  "Ends the list after about this many changes. Those of the last two minutes are not split.")
+                  "Ends the list after about this many changes. Without `cursor`, those of the last two minutes are not split.")
           @RequestParam(required = false)
           @Nullable Integer limit) {
     if (limit != null && limit < 1) {
       throw new InvalidRequest(List.of(new InvalidField("limit", "must be at least 1")));
     }
     boolean recovering = recovery.lacksChanges(); // first, so that the page has what was repeated
-    AddressChanges.Page page = changes.since(since, limit);
+    AddressChanges.Page page = changes.page(cursor, since, limit);
     return new CorrectedOrders(
         page.orderIds(),
         page.eventIds(),
@@ -94,6 +105,8 @@ class CorrectedOrderController {
         page.failedCorrections(),
         recovery.erasedFormerAddresses(page.erasedOrderIds()),
         recovering,
-        recovery.restoredAt().orElse(Instant.EPOCH));
+        recovery.restoredAt().orElse(Instant.EPOCH),
+        page.nextCursor(),
+        page.unknownCursor());
   }
 }
