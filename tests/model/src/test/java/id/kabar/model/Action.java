@@ -50,6 +50,8 @@ enum Action {
    */
   LOSE_ORDERS(Theme.RESTORES, 3),
   FAIL_OVER_BOTH(Theme.RESTORES, 2),
+  /** Minutes later, a snapshot of {@code orders} from just before that loss is put in place. */
+  FAIL_OVER_BOTH_AND_RECOVER_ORDERS(Theme.RESTORES, 1),
   /** With a declaration, as by {@code kabar restore}. */
   RESTORE_BOTH(Theme.RESTORES, 1),
   /** The same with an empty Kafka. */
@@ -139,6 +141,11 @@ enum Action {
 
   /** From A to B and back to A. */
   CORRECT_BACK(Theme.CUSTOMERS, 3),
+  /**
+   * A correction becomes visible minutes after its time, as when its commit waits for a standby, or
+   * the clock was set back. The target 1 makes a row invalid.
+   */
+  COMMIT_CORRECTION_LATE(Theme.CUSTOMERS, 2),
   CORRECT_AND_RESEND(Theme.CUSTOMERS, 2),
   ERASE(Theme.CUSTOMERS, 4),
   ERASE_FORMER_ADDRESS(Theme.CUSTOMERS, 4),

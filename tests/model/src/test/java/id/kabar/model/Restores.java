@@ -3,6 +3,7 @@ package id.kabar.model;
 import id.kabar.model.Faults.Fault;
 import id.kabar.model.Report.State;
 import id.kabar.model.RestorableDatabase.Backup;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -85,9 +86,7 @@ final class Restores {
   private void loseOrders() {
     world.link.up = true;
     world.readCorrections();
-    world.orders.returnTo(orders);
-    world.orders.changeServer();
-    world.orderService.crash();
+    replaceOrders(orders);
     for (Report report : shop.reports()) {
       report.listedAt = report.listedAt.isBefore(ordersBackedUpAt) ? report.listedAt : Instant.MIN;
       if ((report.inKabar || report.interrupted) && !inOrders.contains(report)) {
@@ -203,6 +202,26 @@ final class Restores {
     loseOrders();
     failOver();
     startOrderService();
+  }
+
+  /** In between, notification-service only reads the list, and has forgotten its recent entries. */
+  void failOverBothAndRecoverOrders() {
+    sender.finishClaims();
+    Backup newer = world.orders.backup();
+    world.link.up = true;
+    replaceOrders(orders);
+    failOver();
+    sender.restart();
+    world.advance(Duration.ofMinutes(3));
+    world.readCorrections();
+    replaceOrders(newer);
+    startOrderService();
+  }
+
+  private void replaceOrders(Backup backup) {
+    world.orders.returnTo(backup);
+    world.orders.changeServer();
+    world.orderService.crash();
   }
 
   /** What {@code kabar restore} does, with its statements. */

@@ -183,6 +183,7 @@ final class Run {
               each -> each.hasOrder() && !each.has(Report.Type.CANCELLATION),
               shop::shipOrTrack);
       case CORRECT -> report(step, Customer::isCorrectable, shop::correct);
+      case COMMIT_CORRECTION_LATE -> commitCorrectionLate(step);
       case CORRECT_BY_ROW -> correctionRow(step).ifPresent(entrances::report);
       case CORRECT_BY_INVALID_ROW -> correctionRow(step).ifPresent(entrances::insertInvalid);
       case PAY_BY_BACK_DATED_ROW ->
@@ -344,6 +345,7 @@ final class Run {
       }
       case LOSE_ORDERS -> loseOrders(step, restores::restoreOrders);
       case FAIL_OVER_BOTH -> loseOrders(step, restores::failOverBoth);
+      case FAIL_OVER_BOTH_AND_RECOVER_ORDERS -> restores.failOverBothAndRecoverOrders();
       case RESTORE_BOTH -> loseOrders(step, restores::restoreBoth);
       case LOSE_SERVER -> loseOrders(step, restores::loseServer);
       case REPEAT_LOST_ORDERS -> runbook.repeatReports();
@@ -448,6 +450,27 @@ final class Run {
               support.checkCorrectedAddressCanBeTried(customer);
             },
             () -> sender.send(Response.REJECT));
+  }
+
+  /** notification-service reads the list at the end of the delay, and does not see it yet. */
+  private void commitCorrectionLate(Step step) {
+    Duration delay = Duration.ofSeconds(170);
+    sender.finishClaims();
+    world.advance(delay);
+    world.readCorrections();
+    world.time.advance(delay.negated());
+    pick(new Step(step.action(), 0), Customer::isCorrectable)
+        .map(shop::correct)
+        .ifPresent(
+            correction -> {
+              if (step.target() == 1 && correction.customer.usesTable) {
+                entrances.insertInvalid(correction);
+              } else {
+                entrances.report(correction);
+              }
+            });
+    entrances.readTable();
+    world.advance(delay);
   }
 
   private Optional<Report> correctionRow(Step step) {
