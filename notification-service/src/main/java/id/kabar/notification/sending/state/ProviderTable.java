@@ -73,24 +73,42 @@ class ProviderTable {
    * In doubt, an untried email may probe at once. After 100 such failures in a row the account is
    * almost certainly at fault, and a backlog must not be tried at full speed.
    */
+  private static final String NEXT_UNTRIED_PROBE =
+      """
+      greatest(now() + case when failures_in_doubt < 100 then interval '0' else interval '1 s' end,
+               case when throttled_until <= now() + interval '6 minutes' then throttled_until end)
+      """;
+
   private static final String SUSPEND =
       """
       update provider
       set outage_since = case when shut_until is null and throttled_until < now() - interval '1 minute' then now()
                               else coalesce(outage_since, now()) end,
           shut_until = now() + cast(:pause as interval),
-          untried_probe_at = case when :inDoubt then greatest(
-              now() + case when failures_in_doubt < 100 then interval '0' else interval '1 s' end,
-              case when throttled_until <= now() + interval '6 minutes' then throttled_until end) end,
+          untried_probe_at = case when :inDoubt then %s end,
           failures_in_doubt = failures_in_doubt + case when :inDoubt then 1 else 0 end,
           forced_retry_at = case when :account or :quota then now() + cast(:pause as interval) end,
           refusal = case when :account then :failure end,
           quota = :quota,
           last_failure = :failure
-      """;
+      """
+          .formatted(NEXT_UNTRIED_PROBE);
 
+  /**
+   * The probe's claim has overwritten shut_until. After an account or quota failure,
+   * forced_retry_at still has the end of the pause, which only untried emails may precede.
+   */
   private static final String RELEASE_PROBE =
-      "update provider set shut_until = now() where shut_until is not null";
+      """
+      update provider
+      set shut_until = greatest(now(), forced_retry_at),
+          untried_probe_at = case when forced_retry_at > now() then %s end
+      where shut_until is not null
+      """
+          .formatted(NEXT_UNTRIED_PROBE);
+
+  private static final String END_PAUSE =
+      "update provider set shut_until = now(), forced_retry_at = null where shut_until is not null";
 
   private static final String RESUME =
       """
@@ -186,9 +204,14 @@ class ProviderTable {
     return Pauses.capped(pause).toString();
   }
 
-  /** Lets the next email probe at once. */
+  /** Lets another email take the place of a probe that has shown nothing. The pause continues. */
   void releaseProbe() {
     jdbc.sql(RELEASE_PROBE).update();
+  }
+
+  /** Lets any email probe at once. */
+  void endPause() {
+    jdbc.sql(END_PAUSE).update();
   }
 
   /**

@@ -193,7 +193,7 @@ public class SendingState extends ProviderState {
   /** The settings may have changed, so a rejected account is tried again without its pause. */
   public void retryAccount() {
     if (status.refusal() != null) {
-      share(table::releaseProbe);
+      share(table::endPause);
     }
   }
 

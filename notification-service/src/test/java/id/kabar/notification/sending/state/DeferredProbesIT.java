@@ -43,6 +43,7 @@ class DeferredProbesIT {
 
   private static final String SPAM = "554 5.7.1 Message rejected as spam";
   private static final String GREYLISTED = "450 4.2.0 Greylisted";
+  private static final String FULL = "452 4.2.2 Mailbox full";
   private static final String QUOTA = "550 5.4.5 Daily sending quota exceeded";
   private static final String ACCOUNT = "454 4.7.1 Relay access denied";
 
@@ -65,7 +66,7 @@ class DeferredProbesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {GREYLISTED, "452 4.2.2 Mailbox full", "451 4.7.1 Try again later"})
+  @ValueSource(strings = {GREYLISTED, FULL, "451 4.7.1 Try again later"})
   void deferredCodeIsTheProbeOnceItIsDue(String deferral) {
     suspendForSpam();
     NewEmail code = enqueueSecret();
@@ -74,6 +75,67 @@ class DeferredProbesIT {
     assertThat(store.claims.claimUntriedProbe(upTo(1))).as("before it is due").isEmpty();
 
     assertThat(earlyProbe()).extracting(ClaimedEmail::eventId).containsExactly(id(code));
+  }
+
+  @Test
+  void fullMailboxesDoNotEndThePauseAfterSpam() {
+    for (int email = 0; email < 4; email++) {
+      enqueueSecret();
+    }
+    store.claims.claim(upTo(4)).forEach(each -> fail(each, FULL));
+    suspendForSpam();
+    fail(timedProbe(), SPAM);
+    List<String> pauseEnd = pauseEnd();
+
+    for (int retry = 0; retry < 8; retry++) {
+      assertThat(earlyProbe()).singleElement().satisfies(email -> fail(email, FULL));
+      assertThat(store.claims.claimProbe(upTo(1))).as("a resubmission of spam").isEmpty();
+    }
+
+    assertThat(pauseEnd()).isEqualTo(pauseEnd);
+  }
+
+  @Test
+  void greylistedCodeLeavesAfterAFullMailboxWhileThePauseContinues() {
+    suspendForSpam();
+    NewEmail code = enqueueSecret();
+    fail(earlyProbe().getFirst(), GREYLISTED);
+    fail(timedProbe(), SPAM);
+    enqueueSecret();
+    fail(store.claims.claimUntriedProbe(upTo(1)).getFirst(), FULL);
+
+    store.run("update inbox set due_at = now() where event_id = '" + id(code) + "'");
+
+    assertThat(sending.status().mode()).isEqualTo(SendingMode.SUSPENDED);
+    assertThat(store.claims.claimUntriedProbe(upTo(1)))
+        .extracting(ClaimedEmail::eventId)
+        .containsExactly(id(code));
+  }
+
+  @Test
+  void skippedProbeDoesNotEndThePause() {
+    suspendForSpam();
+    List<String> pauseEnd = pauseEnd();
+    enqueueSecret();
+    assertThat(earlyProbe()).hasSize(1);
+
+    sending.onProbeSkipped();
+
+    assertThat(pauseEnd()).isEqualTo(pauseEnd);
+  }
+
+  @Test
+  void deferralDoesNotBringBackAPauseThatHasEnded() {
+    suspendForSpam();
+    NewEmail email = enqueueSecret();
+    store.run("update inbox set due_at = now()");
+    sending.retryAccount();
+    ClaimedEmail probe = store.claims.claimProbe(upTo(1)).getFirst();
+    assertThat(probe.eventId()).isEqualTo(id(email));
+
+    fail(probe, FULL);
+
+    assertThat(store.claims.claimProbe(upTo(1))).hasSize(1);
   }
 
   @Test
@@ -135,6 +197,10 @@ class DeferredProbesIT {
     assertThat(store.claims.claim(upTo(1))).hasSize(1);
   }
 
+  private List<String> pauseEnd() {
+    return store.texts("select shut_until::text from provider");
+  }
+
   private void suspendForSpam() {
     failThreeNewEmails(SPAM);
     assertThat(sending.status().refusal()).contains("spam");
@@ -164,7 +230,7 @@ class DeferredProbesIT {
   /** Every pause ends that is shorter than a deferral's. */
   private ClaimedEmail timedProbe() {
     store.run("update inbox set due_at = due_at - interval '5 s'");
-    table.releaseProbe();
+    table.endPause();
     return store.claims.claimProbe(upTo(1)).getFirst();
   }
 
