@@ -40,6 +40,10 @@ import org.springframework.web.ErrorResponse;
 @Component
 public class Reports {
 
+  /** Kabar cannot block an erased customer's report that it has no record of. */
+  public static final String ADVICE_WITHOUT_PAYLOAD =
+      "Retry the row with its payload, or dismiss it. If its customer was erased, dismiss it, because a retry may mail them.";
+
   /** The kind of the rejected report, because the row's own text may be anything. */
   private static final String UNKNOWN_TYPE = "unknown";
 
@@ -190,7 +194,8 @@ public class Reports {
         .add(
             new Report(types.containsKey(name) ? name : UNKNOWN_TYPE, null, orderNumber, null),
             Problem.NOT_FOUND.detail(
-                "Kabar lost this report in a restore, and its row no longer has a payload. Its email may have been sent. Retry the row with its payload, or dismiss it."),
+                "Kabar lost this report in a restore, and its row no longer has a payload. Its email may have been sent. "
+                    + ADVICE_WITHOUT_PAYLOAD),
             rowKey)
         .error();
   }

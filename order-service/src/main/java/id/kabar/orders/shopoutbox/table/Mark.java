@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.table;
 
 import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.Outcome;
+import id.kabar.orders.report.Reports;
 import java.sql.Types;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public record Mark(
 
   /** Keeps the hash of the earlier failure, which cannot be computed without the payload. */
   public static Mark withoutPayload(Row row) {
-    String error = "The row no longer has a payload. Retry it with its payload, or dismiss it.";
+    String error = "The row no longer has a payload. " + Reports.ADVICE_WITHOUT_PAYLOAD;
     return failed(row, error, takenOf(row), row.failedWith());
   }
 
