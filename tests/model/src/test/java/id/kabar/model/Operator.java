@@ -180,8 +180,8 @@ final class Operator {
 
   void retry(Report failed) {
     // Limit: Kabar cannot block an erased order or email that it never had, so nobody enters its
-    // data again.
-    if (failed.customer.closed && !hasPayload(failed)) {
+    // data again, unless the erasure should have closed the row.
+    if (failed.customer.closed && !hasPayload(failed) && !isConnectedByCorrection(failed)) {
       return;
     }
     world.orderService.post("/shop-outbox/" + failed.row + "/retry", failed.body).requireSuccess();
@@ -198,6 +198,23 @@ final class Operator {
         .param(failed.row)
         .query(Boolean.class)
         .single();
+  }
+
+  /** Whether a full erasure has learned the order's number from a correction row. */
+  private boolean isConnectedByCorrection(Report failed) {
+    return failed.customer.all(Report.Type.ERASURE).stream()
+            .noneMatch(each -> Boolean.TRUE.equals(each.body.get("formerOnly")))
+        && world
+            .shopDatabase
+            .jdbc()
+            .sql(
+                """
+                select exists (select from kabar_outbox c join kabar_outbox f using (order_number)
+                               where f.id = ? and c.type = 'correction' and c.status = 'done' and c.error = 'erased')
+                """)
+            .param(failed.row)
+            .query(Boolean.class)
+            .single();
   }
 
   List<Report> failedCorrections() {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -110,15 +111,21 @@ final class AddressErasure {
   /**
    * Returns false if a row has changed meanwhile, or by an earlier erasure of this pass.
    *
-   * @param unfinished the waiting and failed rows with an order number that this erasure covers
+   * @param unfinishedOfOrders the waiting and failed rows with an order number and a payload
+   * @param covered whether a row is old enough for this erasure
    */
-  boolean erase(List<Stored> unfinished, ExpiredAddresses expired) {
+  boolean erase(
+      List<Stored> unfinishedOfOrders, Predicate<Stored> covered, ExpiredAddresses expired) {
+    List<Stored> unfinished = unfinishedOfOrders.stream().filter(covered).toList();
     Set<Stored> known = candidates.stream().map(Candidate::row).collect(toSet());
     if (known.stream().map(Stored::subject).anyMatch(changes.subjects()::contains)) {
       return false;
     }
     for (ExpiredAddresses.Entry entry : expired.deleteSupersededAndFind(request, unfinished)) {
       unrecorded.add(entry.orderNumber());
+      if (!entry.createsOrder()) {
+        corrected.add(entry.orderNumber());
+      }
       changes
           .rows()
           .failed(entry.key(), entry.orderNumber())
@@ -127,9 +134,27 @@ final class AddressErasure {
     unfinished.stream()
         .filter(row -> unrecorded.contains(row.report().orderNumber()) && !known.contains(row))
         .forEach(row -> candidates.add(new Candidate(row, null, false)));
+    if (!request.formerOnly()) {
+      addRowsWithoutPayload(covered);
+    }
     // The rows with the address come last: after a failure, they lead to the others again.
     candidates.sort(Comparator.comparing(Candidate::addressed));
     return candidates.stream().allMatch(this::erase);
+  }
+
+  /**
+   * A retry of such a row would bring the person's order back. Without a correction, the report of
+   * an order may be another customer's, and stays failed.
+   */
+  private void addRowsWithoutPayload(Predicate<Stored> covered) {
+    Set<Long> known = candidates.stream().map(it -> it.row().id()).collect(toSet());
+    for (String number : unrecorded) {
+      changes.rows().failedWithoutPayload(number).stream()
+          .filter(covered)
+          .filter(row -> !known.contains(row.id()))
+          .filter(row -> !row.createsOrder() || corrected.contains(number))
+          .forEach(row -> candidates.add(new Candidate(row, null, false)));
+    }
   }
 
   private boolean erase(Candidate candidate) {

@@ -15,6 +15,7 @@ import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -132,6 +133,26 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
         .map(_ -> new Stored(key.id(), key.createdMs(), 0, "failed", false, report));
   }
 
+  /** The failed rows of this order that have no payload, and so no place in a pass. */
+  List<Stored> failedWithoutPayload(String orderNumber) {
+    String stored = Ascii.escape(orderNumber);
+    List<Stored> rows = new ArrayList<>();
+    RowCallbackHandler add =
+        row -> {
+          if (stored.equals(row.getString("order_number"))) { // MySQL may ignore case
+            var report = new Report(kindOf(row), null, orderNumber, null);
+            rows.add(
+                new Stored(
+                    row.getLong("id"), row.getLong("created_ms"), 0, "failed", false, report));
+          }
+        };
+    return shop.inTransaction(
+        _ -> {
+          shop.sql(RowErasureSql.FAILED_WITHOUT_PAYLOAD).param("number", stored).query(add);
+          return rows;
+        });
+  }
+
   List<Long> unfinishedIds() {
     return ids(shop.sql(RowErasureSql.UNFINISHED_IDS)).stream().sorted().toList();
   }
@@ -213,14 +234,17 @@ public record ErasableRows(ShopConnection shop, int maxPayloadBytes) {
   }
 
   private static Stored stored(ResultSet row, byte[] payload) throws SQLException {
-    String type = new String(Objects.requireNonNullElse(row.getBytes("type"), new byte[0]), UTF_8);
     return new Stored(
         row.getLong("id"),
         row.getLong("created_ms"),
         row.getLong("due_ms"),
         row.getString("status").toLowerCase(Locale.ROOT),
         AddressHash.decode(row.getLong("waited_ms")).equals(AddressHash.DISPUTED),
-        Report.ofRow(
-            type.equals(ChangeType.CORRECTION) ? "correction" : Reports.nameOf(type), payload));
+        Report.ofRow(kindOf(row), payload));
+  }
+
+  private static String kindOf(ResultSet row) throws SQLException {
+    String type = new String(Objects.requireNonNullElse(row.getBytes("type"), new byte[0]), UTF_8);
+    return type.equals(ChangeType.CORRECTION) ? "correction" : Reports.nameOf(type);
   }
 }

@@ -134,10 +134,6 @@ final class ErasurePass {
     return row.createdAt() <= now - erasure.request().ageMs();
   }
 
-  private List<Stored> unfinishedRowsOf(AddressErasure erasure) {
-    return unfinishedOfOrders.stream().filter(row -> covers(erasure, row)).toList();
-  }
-
   /** A report that failed because it reused the erased person's order number or key. */
   private boolean isAnotherPersons(Stored row, Payload payload) {
     if (!row.status().equals("failed") || row.is("correction")) {
@@ -162,7 +158,7 @@ final class ErasurePass {
     missed += correctedFirstRows.stream().filter(row -> !changes.blank(row, "failed")).count();
     List<Request> completed =
         erasures.stream()
-            .filter(it -> it.erase(unfinishedRowsOf(it), expired))
+            .filter(it -> it.erase(unfinishedOfOrders, row -> covers(it, row), expired))
             .map(AddressErasure::request)
             .toList();
     return missed == 0 ? completed : List.of();

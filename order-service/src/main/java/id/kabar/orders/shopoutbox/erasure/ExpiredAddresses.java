@@ -29,7 +29,7 @@ public record ExpiredAddresses(JdbcClient kabar, Reports reports) {
   /** A payload without a valid recipient may mean any address that it mentions. */
   private static final int MAX_PER_ROW = 10;
 
-  record Entry(String rowKey, String orderNumber, String digest) {
+  record Entry(String rowKey, String orderNumber, boolean createsOrder, String digest) {
 
     RowKey key() {
       return RowKey.parse(rowKey);

@@ -81,7 +81,8 @@ final class RowErasureSql {
       on conflict do nothing
       """;
 
-  static final String EXPIRED = "select row_key, order_number, digest from expired_address e";
+  static final String EXPIRED =
+      "select row_key, order_number, creates_order, digest from expired_address e";
 
   /**
    * Without the orders that another expired row gives another address: it may be a second
@@ -117,6 +118,13 @@ final class RowErasureSql {
 
   static final String DONE_IDS_OF_ORDERS =
       "select id from kabar_outbox where status = 'done' and order_number in (:numbers)";
+
+  static final String FAILED_WITHOUT_PAYLOAD =
+      """
+      select id, EPOCH_MS[created_at] as created_ms, order_number, ASCII[left(type, 100)] as type
+      from kabar_outbox
+      where status = 'failed' and payload is null and order_number = :number
+      """;
 
   static final String READ_PART =
       "select substring(UTF8[payload] from :from for :bytes) from kabar_outbox where id = :id";

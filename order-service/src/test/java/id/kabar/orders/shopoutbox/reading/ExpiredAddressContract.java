@@ -34,6 +34,43 @@ interface ExpiredAddressContract extends ShopOutboxSteps {
     assertThat(ordersWithADigest()).containsExactly(prefix() + "B");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ani@example.com, false, false, done",
+    "ani@example.com, true,  false, done",
+    "nobody,          false, false, done",
+    "ani@example.com, false, true,  failed",
+    "ani@example.com, true,  true,  failed"
+  })
+  default void expiredPaymentIsClosedByTheErasureOfItsCorrectedAddress(
+      String first, boolean correctionHasExpired, boolean formerOnly, String status) {
+    insertInvalid("payment", "é", first);
+    insertInvalid("payment", "É", "budi@example.com");
+    expirePayloads();
+    insertInvalid("correction", "é", prefix() + "x@example.com");
+    if (correctionHasExpired) {
+      expirePayloads();
+    }
+
+    erase(kabar(), formerOnly);
+
+    assertThat(column("status")).startsWith(status, "failed");
+    reader().housekeeping().prune(connection());
+    assertThat(ordersWithADigest().contains(prefix() + "é")).isEqualTo(formerOnly);
+  }
+
+  @Test
+  default void expiredPaymentOfAnotherAddressStaysFailedWithoutACorrection() {
+    insertInvalid("payment", "A", "budi@example.com");
+    insertInvalid("refund", "A", "nobody");
+    expirePayloads();
+    insertInvalid("payment", "A", prefix() + "x@example.com");
+
+    erase(kabar(), false);
+
+    assertThat(column("status")).containsExactly("failed", "done", "done");
+  }
+
   @Test
   default void expiredAddressIsNotCorrectedByAnotherInItsOwnRow() {
     insertInvalid("payment", "A", prefix() + "x@example.com or citra@example.com");
