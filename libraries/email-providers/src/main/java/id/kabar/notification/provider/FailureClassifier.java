@@ -156,7 +156,7 @@ public final class FailureClassifier {
   }
 
   private static boolean namesAccount(Reply reply) {
-    return reply.names(Meaning.ACCOUNT, Meaning.SENDER_REJECTED);
+    return reply.names(Meaning.ACCOUNT, Meaning.PASSWORDS_DISABLED, Meaning.SENDER_REJECTED);
   }
 
   /** The enhanced status without its class. */

@@ -52,6 +52,8 @@ public enum Meaning {
       "relay(ing)? (access )?(denied|not)|(unable|permitted|allowed) to relay",
       "helo command|not verified|authentication|not logged in|api key|starttls",
       "(sending|your account)\\b.{0,20}\\b(paused|suspended|disabled)"),
+  /** Microsoft 365. At other servers, 5.7.30 has other meanings, such as REQUIRETLS. */
+  PASSWORDS_DISABLED(Blame.SENDER, status("7.139"), status("7.30") + " basic authentication"),
   /**
    * The rest of the reply may describe a limit: Postfix puts such words before any policy's text.
    */

@@ -110,7 +110,7 @@ public record Diagnosis(
         // Postal rejects the From header with 530, after it has accepted the login.
         && (report.stage() == Stage.END_OF_DATA
             || !FailureClassifier.LOGIN_REPLIES.contains(status))
-        && !reply.names(Meaning.SESSION, Meaning.SUSPENDED_ACCOUNT)
+        && !reply.names(Meaning.SESSION, Meaning.PASSWORDS_DISABLED, Meaning.SUSPENDED_ACCOUNT)
         && (report.stage() == Stage.SENDER
             || (!concernsConnection() && reply.names(Meaning.NAMES_SENDER)));
   }

@@ -91,6 +91,8 @@ class FailureDetectorTest {
           true  | SENDER       | 550 | 5.7.1 Invalid credentials for relay
           true  | SENDER       | 554 | 5.7.1 Service unavailable; blocked using a list
           true  | LOGIN        | 535 | 5.7.8 Error: authentication failed
+          true  | SENDER       | 550 | 5.7.30 Basic authentication is not supported for Client Submission.
+          true  | SENDER       | 550 | 5.7.139 Basic authentication is disabled
           true  | END_OF_DATA  | 554 | Message rejected: Sending paused for this account.
           true  | HTTP_REQUEST | 401 | Unknown sender
           true  | HTTP_REQUEST | 403 | API key is invalid

@@ -38,10 +38,14 @@ record SmtpAdvice(SmtpLogin login, Greeting greeting, boolean requiresTls) {
       case TLS ->
           "spring.mail.host, spring.mail.port, spring.mail.ssl.bundle and spring.mail.properties.mail.smtp.starttls.required";
       case LOGIN -> login.settingsAfter(report);
-      default ->
-          concernsDnsRecords(report)
-              ? "the SPF, DKIM and DMARC records of the sender's domain"
-              : "email.from, " + login.settings();
+      default -> {
+        if (disablesPasswords(report)) {
+          yield login.settingsAfter(report);
+        }
+        yield concernsDnsRecords(report)
+            ? "the SPF, DKIM and DMARC records of the sender's domain"
+            : "email.from, " + login.settings();
+      }
     };
   }
 
@@ -69,6 +73,10 @@ record SmtpAdvice(SmtpLogin login, Greeting greeting, boolean requiresTls) {
     return rejectsEhlo || (ABOUT_EHLO.matcher(report.text()).find() && !concernsDnsRecords(report))
         ? "spring.mail.properties.mail.smtp.localhost, the name in EHLO. It defaults to the domain of email.from; set it to the full host name of Kabar's machine"
         : null;
+  }
+
+  static boolean disablesPasswords(FailureReport report) {
+    return new Reply(report.describe()).names(Meaning.PASSWORDS_DISABLED);
   }
 
   private static boolean concernsDnsRecords(FailureReport report) {

@@ -35,7 +35,7 @@ sealed interface SmtpLogin {
 
     @Override
     public String settingsAfter(FailureReport rejection) {
-      if ("5.7.139".equals(rejection.enhancedStatus())) {
+      if (SmtpAdvice.disablesPasswords(rejection)) {
         return "email.smtp.oauth2.*, because Microsoft 365 needs OAuth 2.0, not another password";
       }
       return rejection

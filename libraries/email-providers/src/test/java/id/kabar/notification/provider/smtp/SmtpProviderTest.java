@@ -123,8 +123,9 @@ class SmtpProviderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "AUTH, 535 5.7.139 Basic authentication is disabled, email.smtp.oauth2.*",
     "AUTH, 535 5.7.8 Not accepted - gsmtp, app password",
+    "., 550 5.7.30 DKIM authentication did not pass, 'SPF, DKIM and DMARC'",
+    "MAIL, 550 5.7.30 REQUIRETLS support required, email.from",
     "., 550 5.7.515 Access denied, 'SPF, DKIM and DMARC'"
   })
   void namesTheWayOut(String command, String reply, String advice) {
@@ -134,6 +135,26 @@ class SmtpProviderTest {
         failureOf(provider("spring.mail.username=shop", "spring.mail.password=secret"), BUDI);
 
     assertThat(report.settings()).contains(advice);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AUTH, 535 5.7.139 Basic authentication is disabled",
+    "MAIL, 530 5.7.57 Client not authenticated to send mail. Error: 535 5.7.139 Unsuccessful",
+    "RCPT, 550 5.7.139 Disabled",
+    "AUTH, 550 5.7.30 Basic authentication is not supported for Client Submission.",
+    "MAIL, 550 5.7.30 Basic authentication is not supported for Client Submission.",
+    "RCPT, 550 5.7.30 Basic authentication is not supported for Client Submission.",
+    "., 550 5.7.30 Basic authentication is not supported for Client Submission."
+  })
+  void disabledPasswordLoginCallsForOAuth(String command, String reply) {
+    server.to("EHLO", "250-hello\r\n250 AUTH PLAIN").to("AUTH", "235 ok").to(command, reply);
+
+    FailureReport report =
+        failureOf(provider("spring.mail.username=shop", "spring.mail.password=secret"), BUDI);
+
+    assertThat(FailureClassifier.classify(report)).isEqualTo(FailureKind.ACCOUNT);
+    assertThat(report.settings()).contains("email.smtp.oauth2.*").doesNotContain("mail.password");
   }
 
   @ParameterizedTest
