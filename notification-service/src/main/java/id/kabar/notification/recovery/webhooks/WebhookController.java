@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Receives delivery reports. A 2xx means that they are stored; providers retry after an error. */
+/** Receives delivery reports. A 2xx means that they are stored; providers retry after a 5xx. */
 @RestController
 class WebhookController {
 
@@ -80,7 +80,7 @@ class WebhookController {
     try {
       return reader.read(request);
     } catch (WebhookNotAuthentic e) {
-      // Never 403, after which Postmark stops retrying.
+      // Postmark drops the report after this status, so a rotation must list both passwords.
       throw rejected(
           provider, HttpStatus.UNAUTHORIZED, "bad-signature", String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {

@@ -31,7 +31,7 @@ class SmtpReportsIT extends SeveralInstances {
           "spring.mail.port=" + smtp.port(),
           "server.address=127.0.0.1",
           "email.webhooks.port=" + webhookPort,
-          "email.postmark.webhook-credentials=hook:secret",
+          "email.postmark.webhook-credentials=hook:old,hook:secret",
           "notification.orders.url=" + PROVIDER.url());
       List<UUID> replied = pay(1);
       awaitSent(replied);
