@@ -39,7 +39,7 @@ jobs:
     with:
       stage: prove:${{ matrix.proof }}
 
-  # The README's first commands and the quick tier, on Apple silicon.
+  # The README's first commands, the quick tier and the slow tests of code that differs on macOS, on Apple silicon.
   macos:
     runs-on: macos-15
     timeout-minutes: 45
@@ -65,6 +65,12 @@ jobs:
           curl --fail --silent --show-error 'localhost:8089/__admin/inbox?address=sari@example.com' | grep -o INV/2026/0042
       - run: ./kabar down
       - run: ./mvnw --batch-mode --fail-at-end verify
+      - name: Test the script and the search for a stack's processes
+        run: |
+          ./mvnw --batch-mode verify -pl :fault-testing -am -Dtest=CopiedStackTest -Dit.test=KabarScriptIT \
+            -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+          cd tools/fault-testing/target # Maven would not notice a renamed class
+          ls surefire-reports/TEST-*.CopiedStackTest.xml failsafe-reports/TEST-*.KabarScriptIT.xml
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
