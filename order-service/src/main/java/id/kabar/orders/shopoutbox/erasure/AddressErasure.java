@@ -66,6 +66,9 @@ final class AddressErasure {
   /** The orders that have a correction row. */
   private final Set<String> corrected = new HashSet<>();
 
+  /** The orders that have a correction row with the erased address. */
+  private final Set<String> correctedToErased = new HashSet<>();
+
   /** By order number: the address of its last correction row, unless that is the erased one. */
   private final Map<String, EmailAddress> correctedTo = new HashMap<>();
 
@@ -89,6 +92,9 @@ final class AddressErasure {
                 || (payload.recipient().isEmpty() && (setsAddress || !payload.omitsRecipient())));
     if (number != null && row.is("correction")) {
       corrected.add(number);
+      if (addressed) {
+        correctedToErased.add(number);
+      }
       payload
           .recipient()
           .ifPresent(to -> correctedTo.compute(number, (_, _) -> addressed ? null : to));
@@ -125,6 +131,7 @@ final class AddressErasure {
       unrecorded.add(entry.orderNumber());
       if (!entry.createsOrder()) {
         corrected.add(entry.orderNumber());
+        correctedToErased.add(entry.orderNumber());
       }
       changes
           .rows()
@@ -143,8 +150,8 @@ final class AddressErasure {
   }
 
   /**
-   * A retry of such a row would bring the person's order back. Without a correction, the report of
-   * an order may be another customer's, and stays failed.
+   * A retry of such a row would bring the person's order back. Without a correction to their
+   * address, the report of an order may be another customer's, and stays failed.
    */
   private void addRowsWithoutPayload(Predicate<Stored> covered) {
     Set<Long> known = candidates.stream().map(it -> it.row().id()).collect(toSet());
@@ -152,7 +159,7 @@ final class AddressErasure {
       changes.rows().failedWithoutPayload(number).stream()
           .filter(covered)
           .filter(row -> !known.contains(row.id()))
-          .filter(row -> !row.createsOrder() || corrected.contains(number))
+          .filter(row -> !row.createsOrder() || correctedToErased.contains(number))
           .forEach(row -> candidates.add(new Candidate(row, null, false)));
     }
   }

@@ -72,6 +72,18 @@ interface ExpiredAddressContract extends ShopOutboxSteps {
   }
 
   @Test
+  default void expiredPaymentOfAnotherAddressStaysFailedDespiteItsOwnCorrection() {
+    insertInvalid("payment", "A", "budi@example.com");
+    expirePayloads();
+    insertInvalid("correction", "A", "budi2@example.com");
+    insertInvalid("payment", "A", prefix() + "x@example.com");
+
+    erase(kabar(), false);
+
+    assertThat(column("status")).startsWith("failed").endsWith("done");
+  }
+
+  @Test
   default void expiredAddressIsNotCorrectedByAnotherInItsOwnRow() {
     insertInvalid("payment", "A", prefix() + "x@example.com or citra@example.com");
     expirePayloads();
