@@ -1213,11 +1213,9 @@ CREATE TRIGGER feed_entries_deleted AFTER DELETE ON public.event_feed REFERENCIN
 
 CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT OR UPDATE ON public.address_confirmation DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION public.log_address_change('CORRECTION');
 
-CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT ON public.address_correction DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION public.log_address_change('CORRECTION');
-
 CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT ON public.erased_order DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION public.log_address_change('ERASURE');
 
-CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT OR UPDATE OF order_number ON public.rejected_report DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN ((new.kind = 'correction'::text)) EXECUTE FUNCTION public.log_address_change('REJECTED_CORRECTION');
+CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT ON public.rejected_report DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN ((new.kind = 'correction'::text)) EXECUTE FUNCTION public.log_address_change('REJECTED_CORRECTION');
 
 CREATE CONSTRAINT TRIGGER order_erased AFTER UPDATE OF customer_email ON public.orders DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (((new.customer_email = 'erased@kabar.invalid'::text) AND (old.customer_email <> new.customer_email))) EXECUTE FUNCTION public.list_erased_order();
 

@@ -16,7 +16,7 @@ do $$
 begin
 	loop
 		begin
-			lock table address_correction, address_confirmation, erased_order, rejected_report in share row exclusive mode;
+			lock table address_confirmation, erased_order, rejected_report in share row exclusive mode;
 			exit;
 		exception when lock_not_available then
 			perform pg_sleep(0.2);
@@ -52,16 +52,14 @@ begin
 	return null;
 end $$;
 
-create constraint trigger log_address_change after insert on address_correction
-initially deferred for each row execute function log_address_change('CORRECTION');
-
+-- Every correction also writes this table.
 create constraint trigger log_address_change after insert or update on address_confirmation
 initially deferred for each row execute function log_address_change('CORRECTION');
 
 create constraint trigger log_address_change after insert on erased_order
 initially deferred for each row execute function log_address_change('ERASURE');
 
-create constraint trigger log_address_change after insert or update of order_number on rejected_report
+create constraint trigger log_address_change after insert on rejected_report
 initially deferred for each row when (new.kind = 'correction') execute function log_address_change('REJECTED_CORRECTION');
 
 create function assign_position() returns trigger language plpgsql set enable_seqscan = off as $$

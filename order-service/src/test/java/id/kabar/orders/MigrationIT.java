@@ -1,11 +1,16 @@
 package id.kabar.orders;
 
+import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 import id.kabar.orders.customer.CustomerSql;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -116,6 +121,23 @@ class MigrationIT {
   }
 
   @Test
+  @Tag("slow")
+  void logOfAddressChangesIsCreatedWhileTheLastReleaseBuildsAnIndex() throws SQLException {
+    Database database = TestPostgres.shared().freshDatabase("building", "order_service");
+    flyway(database, "outbox_relay").target("340").load().migrate();
+    try (Connection build = database.connect();
+        Statement statement = build.createStatement()) {
+      build.setAutoCommit(false);
+      statement.execute("lock table address_correction in share update exclusive mode");
+
+      // A real build would in turn wait for the migration.
+      assertThat(runAsync(() -> migrate(database, "outbox_relay")))
+          .succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  @Test
+  @Tag("slow")
   void logOfAddressChangesBeginsWithTheEarlierOnesInTheOrderOfTheirTimes() {
     Database database = TestPostgres.shared().freshDatabase("changes", "order_service");
     flyway(database, "outbox_relay").target("340").load().migrate();

@@ -58,7 +58,7 @@ class AddressChangesIT {
 
     Response first = after(cursor + "&limit=1&since=2002-01-01T00:00:00Z");
     Response second = after(first.text("nextCursor") + "&limit=1");
-    Response last = after(second.text("nextCursor") + "&limit=2");
+    Response last = after(second.text("nextCursor") + "&limit=1");
     Response idle = after(last.text("nextCursor"));
 
     assertThat(List.of(first, second, last, idle))
