@@ -22,7 +22,7 @@ is_built() { # a module's jar, which Maven writes after its libraries
 }
 
 for_each_module() { # COMMAND, which gets the module's folder
-  for pom in "$checkout"/*/pom.xml "$checkout"/*/*/pom.xml "$checkout"/tools/*/*/pom.xml; do
+  for pom in "$checkout"/*/pom.xml "$checkout"/libraries/*/pom.xml "$checkout"/tests/*/pom.xml "$checkout"/tools/*/pom.xml "$checkout"/tools/*/*/pom.xml; do
     "$1" "${pom%/*}"
   done
 }
@@ -31,10 +31,12 @@ remove_interrupted_build() { # Maven would consider its jars up to date
   if has_truncated_jar "$1/target"; then rm -rf "$1"/target/*.jar "$1/target/lib"; fi
 }
 
-# Any POM may change a module's libraries, except that of another service.
-has_newer_pom() { # MODULE FILE
-  for other in "$checkout/pom.xml" "$1/pom.xml" "$checkout"/*/*/pom.xml; do
+has_newer_pom() { # MODULE FILE: among the POMs that can change its libraries
+  for other in "$checkout/pom.xml" "$1/pom.xml" "$checkout"/libraries/*/pom.xml; do
     [ ! "$other" -nt "$2" ] || return 0
+  done
+  for other in $own_libraries; do
+    [ ! "$checkout/tools/$other/pom.xml" -nt "$2" ] || return 0
   done
   return 1
 }
@@ -43,7 +45,7 @@ has_newer_pom() { # MODULE FILE
 # folder, and the time of the folder classes shows when this function last emptied it.
 remove_outdated_build() { # MODULE
   classes=$1/target/classes
-  [ -d "$classes" ] || return 0
+  [ -w "$classes" ] || return 0 # missing or read-only
   case $1 in */operator-cli) bundled=$checkout/$email_templates ;; *) bundled=$1/src/main ;; esac
   if has_newer_pom "$1" "$classes"; then
     [ ! -d "$1/target/lib" ] || rm -rf "$1"/target/*.jar "$1/target/lib"

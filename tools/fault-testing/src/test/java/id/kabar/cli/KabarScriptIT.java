@@ -267,7 +267,7 @@ class KabarScriptIT {
           # changed by the pull                          | built again             | emptied                 | libraries replaced
           order-service/src/main/resources/db/V2.sql     | order-service           |                         |
           order-service/src/main/resources/db            | order-service           | order-service           |
-          order-service/pom.xml                          | order-service           | order-service           | order-service
+          order-service/pom.xml tests/model/pom.xml      | order-service           | order-service           | order-service
           notification-service/src/main/resources/email  | tools/fault-testing notification-service | notification-service tools/operator-cli |
           pom.xml                                        | PARTS                   | PARTS tools/operator-cli | PARTS tools/operator-cli
           tools/operator-cli/pom.xml                     | PARTS                   | PARTS tools/operator-cli | PARTS tools/operator-cli
@@ -300,6 +300,7 @@ class KabarScriptIT {
 
   private static Path builtLongAgo(Path checkout) throws IOException {
     Files.createFile(checkout.resolve("pom.xml"));
+    Files.createDirectories(checkout.resolve("tests/model"));
     Files.createDirectories(checkout.resolve("notification-service/src/main/resources/email"));
     for (String name : modules(ALL_MODULES)) {
       Path module = checkout.resolve(name);
