@@ -48,6 +48,7 @@ remove_outdated_build() { # MODULE
   [ -w "$classes" ] || return 0 # missing or read-only
   case $1 in */operator-cli) bundled=$checkout/$email_templates ;; *) bundled=$1/src/main ;; esac
   if has_newer_pom "$1" "$classes"; then
+    # one-server has no such folder, and loads only the jars of its manifest, so backups survive a failed build.
     [ ! -d "$1/target/lib" ] || rm -rf "$1"/target/*.jar "$1/target/lib"
   elif [ -z "$(find "$1/src/main" "$bundled" -type d -newer "$classes" 2>/dev/null)" ]; then
     return 0
