@@ -30,6 +30,14 @@ class RequiredStackIT {
         .contains(libraries.split(" "));
   }
 
+  /** Kafka's OAUTHBEARER login needs it without declaring it, and released plugins may use it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"outbox-relay", "notification-service"})
+  void serviceKeepsJackson2(String service) throws IOException {
+    assertThat(manifest(jarOf(service)).getValue(Attributes.Name.CLASS_PATH))
+        .contains("lib/jackson-databind-2.");
+  }
+
   /** Virtual threads can deadlock in Spring Boot's loader for nested jars. */
   @ParameterizedTest
   @ValueSource(strings = {"order-service", "outbox-relay", "notification-service", "email-stub"})
