@@ -85,27 +85,22 @@ class ProviderTable {
       set outage_since = case when shut_until is null and throttled_until < now() - interval '1 minute' then now()
                               else coalesce(outage_since, now()) end,
           shut_until = now() + cast(:pause as interval),
-          untried_probe_at = case when :inDoubt then %s end,
           failures_in_doubt = failures_in_doubt + case when :inDoubt then 1 else 0 end,
           forced_retry_at = case when :account or :quota then now() + cast(:pause as interval) end,
           refusal = case when :account then :failure end,
           quota = :quota,
-          last_failure = :failure
+          last_failure = :failure,
       """
-          .formatted(NEXT_UNTRIED_PROBE);
+          + ("untried_probe_at = case when :inDoubt then " + NEXT_UNTRIED_PROBE + " end");
 
   /**
    * The probe's claim has overwritten shut_until. After an account or quota failure,
    * forced_retry_at still has the end of the pause, which only untried emails may precede.
    */
   private static final String RELEASE_PROBE =
-      """
-      update provider
-      set shut_until = greatest(now(), forced_retry_at),
-          untried_probe_at = case when forced_retry_at > now() then %s end
-      where shut_until is not null
-      """
-          .formatted(NEXT_UNTRIED_PROBE);
+      "update provider set shut_until = greatest(now(), forced_retry_at),"
+          + (" untried_probe_at = case when forced_retry_at > now() then " + NEXT_UNTRIED_PROBE)
+          + " end where shut_until is not null";
 
   private static final String END_PAUSE =
       "update provider set shut_until = now(), forced_retry_at = null where shut_until is not null";
