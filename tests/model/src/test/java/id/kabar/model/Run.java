@@ -456,6 +456,7 @@ final class Run {
   private void commitCorrectionLate(Step step) {
     Duration delay = Duration.ofSeconds(170);
     sender.finishClaims();
+    guarantees.checkAfterStep(); // those emails precede the correction
     world.advance(delay);
     world.readCorrections();
     world.time.advance(delay.negated());
