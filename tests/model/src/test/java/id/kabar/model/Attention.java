@@ -97,11 +97,18 @@ final class Attention {
   private void checkMarked(Row row, List<UUID> listed) {
     Guarantee.ROW_SHOWS_NEED_FOR_PERSON.require(
         listed.contains(row.eventId())
+            || hasFailedInRecovery(row)
             || listed.stream().anyMatch(each -> ledger.isResendOf(each, row.eventId())),
         () -> "the support page does not list " + row);
     Guarantee.ROW_SHOWS_NEED_FOR_PERSON.require(
         row.reason().equals("OUTCOME_UNKNOWN") || !world.provider.hasAccepted(row.eventId()),
         () -> "the provider has accepted " + row);
+  }
+
+  /** Such a row needs a person as a failed row, which {@link Accounts} checks. */
+  private boolean hasFailedInRecovery(Row row) {
+    return shop.reports(State.FAILED_ROW).stream()
+        .anyMatch(each -> each.row == row.id() && each.lost && !each.inKabar);
   }
 
   private void checkUnmarked(Row row, List<UUID> listed) {
