@@ -101,6 +101,9 @@ final class Report {
   /** Since when the shop's table keeps this requested correction or erasure. */
   Instant keptSince = Instant.MAX;
 
+  /** When Kabar last repeated it from that row, after a restore. */
+  Instant recoveredAt = Instant.MAX;
+
   /** Since when Kabar must respect this correction or erasure. */
   Instant bindingSince = Instant.MAX;
 

@@ -100,6 +100,7 @@ final class Restores {
 
   private void lose(Report report) {
     if (report.isKeptAt(world.time.instant())) {
+      report.recoveredAt = world.time.instant();
       return; // Kabar repeats it, and the runbook does not
     }
     report.keptSince = Instant.MAX;

@@ -14,6 +14,7 @@ final class Retention {
   static final Duration KAFKA = Duration.ofDays(7);
   static final Duration FILES = Duration.ofDays(30);
   static final Duration REJECTED_REPORT = Duration.ofDays(30);
+  static final Duration CORRECTION_OF_UNKNOWN_ORDER = Duration.ofDays(30);
   static final Duration LEDGER = Duration.ofDays(45);
 
   private Retention() {}

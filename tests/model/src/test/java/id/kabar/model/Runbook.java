@@ -40,14 +40,15 @@ final class Runbook {
     if (source == Source.PAYMENTS) {
       owed.sort(Comparator.comparing(each -> each.type != Report.Type.PAYMENT));
     }
+    List<Customer> expired = shop.customers().stream().filter(this::hasExpiredCorrection).toList();
     for (Report report : owed) {
       world.advance(Duration.ofMillis(1));
-      if (source != Source.LOG) {
+      if (source != Source.LOG || expired.contains(report.customer)) {
         report.body.replace("customerEmail", report.customer.address());
         MimeMessages.readdress(report);
-        if (report.body.containsKey("totalAmount")) {
-          report.takeCurrentTotal();
-        }
+      }
+      if (source != Source.LOG && report.body.containsKey("totalAmount")) {
+        report.takeCurrentTotal();
       }
       if (source == Source.PAYMENTS
           && report.type == Report.Type.ORDER
@@ -62,6 +63,17 @@ final class Runbook {
       }
     }
     entrances.readTable();
+  }
+
+  /**
+   * Limit: a recovered correction waits only 30 days for its lost order. After that, the shop must
+   * use the corrected address, as the runbook requires.
+   */
+  private boolean hasExpiredCorrection(Customer customer) {
+    Instant cutOff = world.time.instant().minus(Retention.CORRECTION_OF_UNKNOWN_ORDER);
+    return !customer.hasOrderInKabar()
+        && customer.all(Report.Type.CORRECTION).stream()
+            .anyMatch(each -> each.inKabar && each.recoveredAt.isBefore(cutOff));
   }
 
   /**
