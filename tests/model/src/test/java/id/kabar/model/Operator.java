@@ -34,6 +34,7 @@ final class Operator {
   void forceReplay() {
     guarantees.resends.noteSentByPerson(this::isOpen);
     openEmails().forEach(guarantees.duplicates::permitForcedReplay);
+    openEmails().forEach(guarantees.resends::noteForcedReplay);
     world.notificationService.post(
         "/dead-letters/replay", Map.of("force", true, "reason", "checked"));
   }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** Checks that a row shows the resend that has replaced its email, and that a restore heeds it. */
@@ -65,6 +66,17 @@ final class Resends {
     List<EmailName> repeated = repeatable.stream().filter(selected).toList();
     repeated.forEach(duplicates::permitResend);
     repeatable.removeAll(repeated);
+  }
+
+  /** A resend can have an unknown outcome because the ledger has lost one with another id. */
+  void noteForcedReplay(UUID id) {
+    if (ledger.isResend(id)
+        && ledger.hasUnknownOutcome(id)
+        && inTable.stream()
+            .filter(each -> each.email().equals(ledger.nameOf(id)))
+            .anyMatch(each -> !ledger.received().contains(each.key()))) {
+      duplicates.permitResend(ledger.nameOf(id));
+    }
   }
 
   void checkAfterRecovery() {
