@@ -68,7 +68,8 @@ with in_ledger as (
                    select from delivery_report where event_id = d.event_id and kind = 'BOUNCED' offset 0))
                when :state = 'EXPIRED' then expired_at is not null
                when :state = 'DISCARDED' then
-                   (state = 'DISCARDED' and cause <> 'BOUNCED' and expired_at is null)
+                   (state = 'DISCARDED' and expired_at is null and (cause <> 'BOUNCED' or not exists (
+                       select from processed_event where event_id = d.event_id offset 0)))
                    or (state <> 'OPEN' and exists (
                        select from delivery_report where event_id = d.event_id and kind = 'FAILED' offset 0))
                when :state = 'PRUNED' then state <> 'OPEN' and email_received_at < now() - cast(:retention as interval)
