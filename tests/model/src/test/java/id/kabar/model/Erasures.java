@@ -101,11 +101,26 @@ final class Erasures {
         .orElseGet(customer::address);
   }
 
-  private static Optional<String> successorOfErasedRecipient(Customer customer) {
+  /** A restore can lose the erasure, and recover the email from the row that it has readdressed. */
+  private Optional<String> successorOfErasedRecipient(Customer customer) {
     return customer.all(ERASURE_OF_FORMER_ADDRESS).stream()
-        .filter(each -> each.inKabar)
-        .flatMap(each -> Optional.ofNullable(each.text("replacedBy")).stream())
+        .flatMap(
+            each ->
+                Optional.ofNullable(each.text("replacedBy"))
+                    .filter(successor -> each.inKabar || isRecipientInKabar(successor))
+                    .stream())
         .findAny();
+  }
+
+  /** Limit: it reads Kabar's table, because the search also finds the address of a lost resend. */
+  private boolean isRecipientInKabar(String address) {
+    return world
+        .orders
+        .jdbc()
+        .sql("select exists (select from email_request where recipient = ?)")
+        .param(address)
+        .query(Boolean.class)
+        .single();
   }
 
   void apply(Report erasure) {
