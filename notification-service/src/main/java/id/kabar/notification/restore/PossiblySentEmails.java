@@ -116,9 +116,7 @@ public class PossiblySentEmails {
     metrics.deadLettered(Cause.OUTCOME_UNKNOWN, opened);
   }
 
-  /**
-   * Marks waiting emails and open dead letters, in batches that stay within the statement timeout.
-   */
+  /** Marks waiting emails and dead letters, in batches that stay within the statement timeout. */
   int markAllUnsent(Instant intactUntil) {
     int marked = 0;
     for (List<UUID> ids = unsentAfter(new UUID(0, 0));

@@ -58,6 +58,21 @@ class RestoredClaimsIT {
     assertThat(store.claimOnly(email).unknown().count()).isOne();
   }
 
+  @ParameterizedTest
+  @CsvSource({"-PT1M, false, true", "PT1M, false, false", "-PT1M, true, false"})
+  void emailThatWasDiscardedAfterTheLastRecordedSendMayHaveBeenSent(
+      Duration lastSend, boolean expired, boolean inDoubt) {
+    store.deadLetter(store.claimOnly(email), Cause.REJECTED);
+    store.texts(
+        expired
+            ? "select expire_dead_letters(array_agg(event_id)) from dead_letter"
+            : "select discard_dead_letters(array_agg(id), 'sari', 'not needed') from dead_letter");
+    store.run("update ledger_checkpoint set lost_until = now() + interval '2 minutes'");
+
+    assertThat(store.possiblySent.markAllUnsent(Instant.now().plus(lastSend)))
+        .isEqualTo(inDoubt ? 1 : 0);
+  }
+
   @Test
   void ledgerTakesTheIdOfAnOrderThatWasReportedAgain() {
     store.deadLetter(store.claimOnly(email), Cause.UNEXPECTED);
