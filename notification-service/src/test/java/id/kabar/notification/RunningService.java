@@ -109,6 +109,12 @@ public abstract class RunningService {
     }
   }
 
+  /** After another test's recovered row, resends would be rejected for up to a second. */
+  @BeforeEach
+  void endOutcomeRecovery() {
+    jdbc.sql("update outcome_recovery set wanted_at = null").update();
+  }
+
   @BeforeEach
   void resetProvider() {
     PROVIDER.reset();

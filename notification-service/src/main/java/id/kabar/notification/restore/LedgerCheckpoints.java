@@ -25,6 +25,9 @@ public class LedgerCheckpoints {
   private static final String STATE =
       "select ledger_status(server, position, :seen) from ledger_checkpoint";
 
+  private static final String IS_BEING_CHECKED =
+      SqlFile.read(LedgerCheckpoints.class, "is-being-checked.sql");
+
   private static final String CONFIRM =
       SqlFile.read(LedgerCheckpoints.class, "confirm-checkpoint.sql");
 
@@ -88,6 +91,16 @@ public class LedgerCheckpoints {
             STATE,
             Map.of("seen", requiredPosition()),
             (row, _) -> LedgerState.valueOf(row.getString(1)))
+        .getFirst();
+  }
+
+  /**
+   * Whether a sent email may still look waiting or failed: the ledger is unverified, or the
+   * outcomes in the shop's outbox have yet to be read after a restore.
+   */
+  public boolean isBeingChecked() {
+    return statements
+        .query(IS_BEING_CHECKED, Map.of("seen", requiredPosition()), (row, _) -> row.getBoolean(1))
         .getFirst();
   }
 

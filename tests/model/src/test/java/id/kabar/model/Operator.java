@@ -27,16 +27,27 @@ final class Operator {
   }
 
   void replay() {
-    guarantees.resends.noteSentByPerson(this::isOpen);
-    world.notificationService.post("/dead-letters/replay", Map.of());
+    replay(Map.of());
   }
 
   void forceReplay() {
-    guarantees.resends.noteSentByPerson(this::isOpen);
-    openEmails().forEach(guarantees.duplicates::permitForcedReplay);
-    openEmails().forEach(guarantees.resends::noteForcedReplay);
-    world.notificationService.post(
-        "/dead-letters/replay", Map.of("force", true, "reason", "checked"));
+    List<UUID> replayed = replay(Map.of("force", true, "reason", "checked"));
+    replayed.forEach(guarantees.duplicates::permitForcedReplay);
+    replayed.forEach(guarantees.resends::noteForcedReplay);
+  }
+
+  /** Returns the emails that the request covered. */
+  private List<UUID> replay(Map<String, ?> request) {
+    List<UUID> open = openEmails();
+    if (guarantees
+        .resends
+        .post("/dead-letters/replay", request)
+        .isProblem("ledger-being-checked")) {
+      return List.of();
+    }
+    guarantees.resends.noteSentByPerson(
+        open.stream().map(guarantees.ledger::nameOf).toList()::contains);
+    return open;
   }
 
   void discard() {
@@ -99,10 +110,6 @@ final class Operator {
     copies.forEach(guarantees.ledger::permitAsSent);
     Guarantee.COPIES_ARE_LISTED_APART.require(
         openEmails().equals(others), () -> openEmails() + " are open, not " + others);
-  }
-
-  private boolean isOpen(EmailName email) {
-    return openEmails().stream().map(guarantees.ledger::nameOf).anyMatch(email::equals);
   }
 
   private List<UUID> openEmails() {

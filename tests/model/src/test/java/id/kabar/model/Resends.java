@@ -1,9 +1,13 @@
 package id.kabar.model;
 
 import id.kabar.model.SimulatedProvider.Message;
+import id.kabar.model.SteppedService.Reply;
+import id.kabar.notification.restore.LedgerCheckpoints;
+import id.kabar.notification.restore.LedgerState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -59,10 +63,41 @@ final class Resends {
     }
   }
 
+  /** Posts a person's request, which may have to wait for the verification or the outcomes. */
+  Reply post(String path, Map<String, ?> body) {
+    Reply reply = world.notificationService.post(path, body);
+    Guarantee.NOTHING_WITHHELD_WITHOUT_FAULT.require(
+        !reply.isProblem("ledger-being-checked")
+            || world.notificationService.beans().getBean(LedgerCheckpoints.class).state()
+                == LedgerState.UNVERIFIED
+            || outcomesAreUnreadFor("< interval '1 hour'"),
+        () -> path + ": " + reply);
+    return reply;
+  }
+
+  private boolean outcomesAreUnreadFor(String time) {
+    return world
+        .notifications
+        .jdbc()
+        .sql("select exists (select from outcome_recovery where now() - wanted_at " + time + ")")
+        .query(Boolean.class)
+        .single();
+  }
+
   /**
-   * Limit: if neither the ledger nor a row shows a resend, a person repeats it without a warning.
+   * Limit: if neither the ledger nor a row shows a resend, a person repeats it without a warning. A
+   * row that has stayed unread for an hour shows nothing.
    */
   void noteSentByPerson(Predicate<EmailName> selected) {
+    if (outcomesAreUnreadFor(">= interval '1 hour'")) {
+      for (Message resend : List.copyOf(inTable)) {
+        if (!ledger.received().contains(resend.key()) && selected.test(resend.email())) {
+          inTable.remove(resend);
+          forgotten.add(resend);
+          repeatable.add(resend.email());
+        }
+      }
+    }
     List<EmailName> repeated = repeatable.stream().filter(selected).toList();
     repeated.forEach(duplicates::permitResend);
     repeatable.removeAll(repeated);

@@ -97,7 +97,7 @@ final class Support {
     guarantees.resends.noteSentByPerson(email -> email.customer().equals(customer.number));
     return entrances
         .orderIdOf(customer)
-        .map(id -> world.notificationService.post("/orders/" + id + route, body).succeeded())
+        .map(id -> guarantees.resends.post("/orders/" + id + route, body).succeeded())
         .orElse(false);
   }
 
@@ -136,7 +136,7 @@ final class Support {
     UUID id = Views.idOf(email);
     EmailName name = nameOf(email);
     Reply reply =
-        world.notificationService.post(
+        guarantees.resends.post(
             "/orders/" + email.required("orderId").asString() + "/emails",
             Map.of("reason", "typo", "to", address, "key", newKey()));
     Guarantee.REFUSED_EMAIL_CAN_BE_REDIRECTED.require(
@@ -314,7 +314,7 @@ final class Support {
   }
 
   private Reply post(JsonNode email, String route, Map<String, ?> body) {
-    return world.notificationService.post(
+    return guarantees.resends.post(
         "/orders/" + email.required("orderId").asString() + "/emails/" + Views.idOf(email) + route,
         body);
   }

@@ -104,6 +104,10 @@ class SupportProblems {
           conflict(
               "email-under-way",
               "This email is still pending. Its history shows what it is waiting for.");
+      case LEDGER_BEING_CHECKED ->
+          conflict(
+              "ledger-being-checked",
+              "After a restart or restore, Kabar is still checking which emails it has already sent. Try again in a minute. If this lasts, ask an operator to run `kabar doctor`.");
       case ALREADY_SENT_AGAIN ->
           conflict("already-sent-again", "This email has already been sent again.");
       case RECIPIENT_UNKNOWN ->

@@ -25,6 +25,7 @@ public class HandledEmails {
         emails -> {
           EmailFacts email = LockedEmails.find(emails, emailId);
           if (email.canBeHandled()) {
+            locked.requireCheckedLedger();
             long id = email.openDeadLetter().orElseThrow().id();
             deadLetters.discard(List.of(id), operator, reason, null);
           } else if (email.discardedRejection().isEmpty()) { // otherwise a colleague was faster

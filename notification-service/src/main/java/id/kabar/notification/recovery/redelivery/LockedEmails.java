@@ -6,6 +6,7 @@ import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.EmailStatuses;
 import id.kabar.notification.status.HistoryQueries;
@@ -39,6 +40,7 @@ class LockedEmails {
   private final OrderService orders;
   private final HistoryQueries queries;
   private final EmailStatuses statuses;
+  private final LedgerCheckpoints ledger;
   private final JdbcClient jdbc;
   private final TransactionTemplate transaction;
 
@@ -46,11 +48,13 @@ class LockedEmails {
       OrderService orders,
       HistoryQueries queries,
       EmailStatuses statuses,
+      LedgerCheckpoints ledger,
       JdbcClient jdbc,
       TransactionTemplate transaction) {
     this.orders = orders;
     this.queries = queries;
     this.statuses = statuses;
+    this.ledger = ledger;
     this.jdbc = jdbc;
     this.transaction = transaction;
   }
@@ -75,6 +79,13 @@ class LockedEmails {
   /** The same without a request to order-service. */
   void withoutEvents(UUID order, UUID email, Consumer<List<EmailFacts>> action) {
     run(order, email, OrderActivity.NONE, _ -> false, action);
+  }
+
+  /** Call it from an action whose effect the recovery of a restored ledger would not undo. */
+  void requireCheckedLedger() {
+    if (ledger.isBeingChecked()) {
+      throw new RedeliveryRejected(Obstacle.LEDGER_BEING_CHECKED);
+    }
   }
 
   static EmailFacts find(List<EmailFacts> emails, UUID id) {

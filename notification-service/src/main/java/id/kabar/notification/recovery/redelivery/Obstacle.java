@@ -21,6 +21,8 @@ public enum Obstacle {
   EVENT_MISSING,
   /** Kabar may still send it, or another email of its event. */
   PENDING,
+  /** After a restart or restore, the ledger may not show yet what was sent. Temporary. */
+  LEDGER_BEING_CHECKED,
   ALREADY_SENT_AGAIN,
   /** The recipient has complained, or an operator has decided against a possible duplicate. */
   UNWANTED,

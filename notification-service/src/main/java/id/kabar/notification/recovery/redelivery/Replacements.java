@@ -99,6 +99,9 @@ public class Replacements {
           });
       return Optional.empty();
     } catch (RedeliveryRejected e) {
+      if (e.obstacle() == Obstacle.LEDGER_BEING_CHECKED) { // no fault of this dead letter
+        throw e;
+      }
       return Optional.of(
           e.obstacle() == Obstacle.PENDING ? Refusal.BEING_REPLAYED : Refusal.RECIPIENT_UNKNOWN);
     } catch (OrderLookupFailed e) {

@@ -31,6 +31,7 @@ class Resends {
 
   private static final Logger log = LoggerFactory.getLogger(Resends.class);
 
+  private final LockedEmails locked;
   private final EmailKinds kinds;
   private final NewEmails emails;
   private final ResendQueue queue;
@@ -38,11 +39,13 @@ class Resends {
   private final InstantSource clock;
 
   Resends(
+      LockedEmails locked,
       EmailKinds kinds,
       NewEmails emails,
       ResendQueue queue,
       OrderService orders,
       InstantSource clock) {
+    this.locked = locked;
     this.kinds = kinds;
     this.emails = emails;
     this.queue = queue;
@@ -52,6 +55,8 @@ class Resends {
 
   /** Runs in the transaction of {@link LockedEmails}. */
   void enqueue(Decision.SendNew decision, RedeliveryRequest request) {
+    // Under its new id, nothing would recognize it as the duplicate of an email that was lost.
+    locked.requireCheckedLedger();
     OrderEvent event = decision.event();
     OrderRecords records = decision.email().records();
     String recipient = decision.recipient();

@@ -132,6 +132,37 @@ class SupportActionsIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void nothingIsResentForAnHourWhileTheOutcomesOfARestoreAreUnread() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    ORDERS.showsCorrection(order, RIGHT);
+    String forced = "{\"force\":true,\"reason\":\"checked\"}";
+    // The constraint keeps this instance from finishing the recovery.
+    jdbc.sql(
+            "alter table outcome_recovery add constraint held check (wanted_at is not null) not valid; update outcome_recovery set wanted_at = now()")
+        .update();
+    try {
+      assertThat(
+              List.of(
+                  sendAgain(receipt, UUID.randomUUID(), ",\"acceptDuplicate\":true"),
+                  post("/orders/" + order + "/emails", "{\"reason\":\"requested\"}"),
+                  post("/dead-letters/" + idOf(receipt) + "/replay", forced),
+                  post(
+                      "/dead-letters/replay",
+                      forced.replace("}", ",\"ids\":[" + idOf(receipt) + "]}"))))
+          .allSatisfy(each -> assertThat(each.expect(409).text()).contains("ledger-being-checked"));
+      assertThat(correct().expect(409).text())
+          .contains("ledger-being-checked", "corrected, but nothing was sent again");
+      assertThat(resendsOfOrder()).isZero();
+
+      jdbc.sql("update outcome_recovery set wanted_at = now() - interval '1 hour'").update();
+      correct().expect(200);
+    } finally {
+      jdbc.sql("alter table outcome_recovery drop constraint held").update();
+    }
+    awaitSent(replacementOf(receipt));
+  }
+
+  @Test
   void emailThatIsRejectedDuringACorrectionCanBeSentAgain() {
     correctDuringRejectionOfReceipt();
     assertAdvice(
