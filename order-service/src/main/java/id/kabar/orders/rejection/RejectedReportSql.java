@@ -58,6 +58,24 @@ final class RejectedReportSql {
       "update rejected_report set address_digests = null where " + HAS_MAILBOX;
 
   /**
+   * An erased order matches every address, so a second customer of its number causes no dispute.
+   * Any open report of the number may be theirs if it names another brand, or could be an order or
+   * payment and has failed for anything but the order's status.
+   */
+  static final String ERASE_OF_ERASED_ORDER =
+      """
+      update rejected_report r
+      set address_digests = null
+      where id = :id
+        and exists (select from orders o join erased_order e on e.order_id = o.id where o.order_number = r.order_number)
+        and not exists (
+          select from rejected_report
+          where coalesce(order_number, order_id::text) = r.order_number
+            and (problem ->> 'type' = :otherCustomer
+              or (kind in ('order', 'confirmation', 'payment', 'unknown') and problem ->> 'type' <> :notPending)))
+      """;
+
+  /**
    * A report that was rejected without a valid reference is resolved by any reference. One that
    * named another customer is not resolved by a repeated report, which may be the other store's,
    * nor by any report while its row is failed.

@@ -155,6 +155,16 @@ public class RejectedReports {
     jdbc.sql(RejectedReportSql.ERASE_DIGESTS).param("mailbox", address.mailbox()).update();
   }
 
+  /** Returns whether the report belongs to an erased order, and then removes its digests. */
+  public boolean eraseIfOfErasedOrder(long id) {
+    return jdbc.sql(RejectedReportSql.ERASE_OF_ERASED_ORDER)
+            .param("id", id)
+            .param("notPending", Problem.ORDER_NOT_PENDING.type().toString())
+            .param("otherCustomer", Problem.CUSTOMER_MISMATCH.type().toString())
+            .update()
+        > 0;
+  }
+
   /** The disputes stay. */
   public void erase(EmailAddress address) {
     record Dispute(long id, String orderNumber, String disputedAddress) {}

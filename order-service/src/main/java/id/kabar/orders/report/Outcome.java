@@ -26,11 +26,12 @@ public sealed interface Outcome {
    *
    * @param error one line of bounded length, without personal data
    * @param dispute whether it is an order or payment whose number belongs to another customer
+   * @param erased whether it belongs to an erased order
    */
-  record Rejected(String error, boolean dispute) implements Outcome {
+  record Rejected(String error, boolean dispute, boolean erased) implements Outcome {
 
     public Rejected(String error) {
-      this(error, false);
+      this(error, false, false);
     }
   }
 }

@@ -122,7 +122,8 @@ public class Reports {
 
   private Outcome reject(Report report, ProblemDetail problem, RowOrigin row) {
     RejectedReports.Added added = rejected.add(report, problem, row.key());
-    return new Outcome.Rejected(added.error(), added.dispute());
+    boolean erased = rejected.eraseIfOfErasedOrder(added.id());
+    return new Outcome.Rejected(added.error(), added.dispute(), erased);
   }
 
   /** The type of a row, however the shop has padded or capitalized it. */

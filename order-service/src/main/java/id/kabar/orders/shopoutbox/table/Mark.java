@@ -12,6 +12,8 @@ import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 /**
  * What is written to a row after an attempt. {@link ShopOutboxSql} lists the meanings of the two
  * numbers.
+ *
+ * @param erased whether the payload is an erased person's, and must be removed
  */
 public record Mark(
     Row row,
@@ -19,7 +21,8 @@ public record Mark(
     @Nullable String error,
     @Nullable String warnings,
     long dueAt,
-    long waited) {
+    long waited,
+    boolean erased) {
 
   /** The {@code error} of a row that an erasure has blanked. */
   public static final String ERASED = "erased";
@@ -32,13 +35,13 @@ public record Mark(
   private static final int TEXT_LENGTH = 4000;
 
   public static Mark done(Row row, List<String> warnings, long now) {
-    return new Mark(
-        row, "done", null, warnings.isEmpty() ? null : String.join("\n", warnings), now, RECORDED);
+    String text = warnings.isEmpty() ? null : String.join("\n", warnings);
+    return new Mark(row, "done", null, text, now, RECORDED, false);
   }
 
   /** Done, without a payload from which a recovery could bring the person's data back. */
   public static Mark erased(Row row, List<String> warnings, long now) {
-    return new Mark(row, "done", ERASED, String.join("\n", warnings), now, NOT_RECORDED);
+    return new Mark(row, "done", ERASED, String.join("\n", warnings), now, NOT_RECORDED, true);
   }
 
   public static Mark failed(Row row, String error) {
@@ -46,7 +49,7 @@ public record Mark(
   }
 
   private static Mark failed(Row row, String error, @Nullable String taken, AddressHash address) {
-    return new Mark(row, "failed", error, taken, Schedule.AT_ONCE, address.stored());
+    return new Mark(row, "failed", error, taken, Schedule.AT_ONCE, address.stored(), false);
   }
 
   /**
@@ -56,12 +59,16 @@ public record Mark(
    */
   public static Mark rejected(
       Row row, Outcome.Rejected rejection, byte @Nullable [] payload, boolean neverApplied) {
+    String taken = neverApplied ? null : takenOf(row);
+    if (rejection.erased()) {
+      String error =
+          rejection.error() + " The payload was removed, as the order is erased. Dismiss the row.";
+      return new Mark(
+          row, "failed", error, taken, Schedule.AT_ONCE, AddressHash.NONE.stored(), true);
+    }
     AddressHash address = row.hasType("correction") ? AddressHash.of(payload) : AddressHash.NONE;
     return failed(
-        row,
-        rejection.error(),
-        neverApplied ? null : takenOf(row),
-        rejection.dispute() ? AddressHash.DISPUTED : address);
+        row, rejection.error(), taken, rejection.dispute() ? AddressHash.DISPUTED : address);
   }
 
   /** Keeps the hash of the earlier failure, which cannot be computed without the payload. */
@@ -72,7 +79,7 @@ public record Mark(
 
   /** The wait replaces any address hash, because version 0.7.0 would read a hash as a wait. */
   public static Mark postponed(Row row, String reason, long dueAt, long waited) {
-    return new Mark(row, "waiting", reason, takenOf(row), dueAt, waited);
+    return new Mark(row, "waiting", reason, takenOf(row), dueAt, waited, false);
   }
 
   private static @Nullable String takenOf(Row row) {
@@ -94,7 +101,7 @@ public record Mark(
         .addValue("error", Ascii.escape(error, TEXT_LENGTH), Types.VARCHAR)
         .addValue("warnings", Ascii.escape(warnings, TEXT_LENGTH), Types.VARCHAR)
         .addValue("orderNumber", row.orderNumber(), Types.VARCHAR)
-        .addValue("keepPayload", keepPayload && error == null)
+        .addValue("keepPayload", !erased && (keepPayload || !isDone()))
         .addValue("due", dueAt)
         .addValue("waited", waited);
   }

@@ -130,7 +130,7 @@ public final class ShopOutboxSql {
       update kabar_outbox
       set status = :status, error = :error, warnings = :warnings, order_number = :orderNumber,
           processed_at = NOW, due_ms = :due, waited_ms = :waited,
-          payload = case when :status <> 'done' or :keepPayload then payload end
+          payload = case when :keepPayload then payload end
       where id = EACH_ID
       """;
 

@@ -59,6 +59,33 @@ interface ErasureContract extends ShopOutboxSteps {
   }
 
   @Test
+  default void laterRowOfAnErasedOrderFailsWithoutItsPayloadUnlessTheNumberIsInDoubt() {
+    String paid = PAID.replace("ani", prefix() + "x");
+    insertDone("order", "A", paid);
+    insertDone("cancellation", "A", "{\"orderNumber\": \"#\"}");
+    erase(kabar(), false);
+
+    insert("payment", "A", paid);
+    insert("correction", "A", correctionTo(prefix() + "y"));
+    assertThat(drain()).containsExactly("done", "done", "failed", "failed");
+
+    assertThat(column("payload")).containsOnlyNulls();
+    assertThat(column("error").subList(2, 4)).allMatch(it -> it.endsWith("Dismiss the row."));
+    assertThat(column("waited_ms").subList(2, 4)).containsOnly("0");
+    String digests = "select address_digests::text from rejected_report where order_number = ?";
+    assertThat(api().sql().queryForList(digests, String.class, prefix() + "A"))
+        .containsExactly(null, null);
+
+    String ofAnotherCustomer = PAID.replace("100", "250");
+    insert("payment", "A", ofAnotherCustomer);
+    insert("correction", "A", correctionTo("budi"));
+    drain();
+
+    assertThat(column("payload").subList(4, 6))
+        .containsExactly(json("A", ofAnotherCustomer), json("A", correctionTo("budi")));
+  }
+
+  @Test
   default void erasureLeavesAnotherPersonsFailedRowWithTheSameNumber() {
     insertDone("payment", "A", PAID.replace("ani", prefix() + "x"));
     insert("payment", "A", PAID);

@@ -18,7 +18,7 @@ class MarkTest {
     Row retried = row("correction", -7);
     Row order = row("order", 500);
     var invalid = new Outcome.Rejected("invalid");
-    var dispute = new Outcome.Rejected("taken", true);
+    var dispute = new Outcome.Rejected("taken", true, false);
 
     assertStores(Mark.done(retried, List.of(), 9000), 9000, 1);
     assertStores(Mark.erased(retried, List.of(), 9000), 9000, 0);
