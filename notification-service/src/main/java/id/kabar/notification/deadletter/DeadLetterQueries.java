@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -32,6 +31,8 @@ public class DeadLetterQueries {
       SqlFile.read(DeadLetterQueries.class, "due-for-redrive.sql");
   private static final String AWAITING_TEMPLATES =
       SqlFile.read(DeadLetterQueries.class, "awaiting-templates.sql");
+  private static final String REDRIVING =
+      SqlFile.read(DeadLetterQueries.class, "redriving-automatically.sql");
   private static final String ATTEMPTS = SqlFile.read(DeadLetterQueries.class, "attempts.sql");
   private static final String ACTIONS = SqlFile.read(DeadLetterQueries.class, "actions.sql");
 
@@ -136,15 +137,18 @@ public class DeadLetterQueries {
   /** One failure of a dead letter that waits for templates or for its brand. */
   public record AwaitingTemplates(long id, String type, Instant lastFailedAt) {}
 
-  /**
-   * Returns the messages, and the emails of these kinds, that are due for another attempt, oldest
-   * first.
-   */
-  public List<AwaitingTemplates> awaitingTemplates(Set<String> names) {
-    return jdbc.sql(AWAITING_TEMPLATES)
+  /** Returns those whose pause has ended, including any that must not be retried. */
+  public List<AwaitingTemplates> awaitingTemplates() {
+    return jdbc.sql(AWAITING_TEMPLATES).query(AwaitingTemplates.class).list();
+  }
+
+  /** Returns those of the dead letters that may be retried automatically, the oldest first. */
+  public List<Long> redrivingAutomatically(Long[] ids, int limit) {
+    return jdbc.sql(REDRIVING)
         .params(rules)
-        .param("types", names.stream().flatMap(kinds::typesOf).toArray(String[]::new))
-        .query(AwaitingTemplates.class)
+        .param("ids", ids)
+        .param("limit", limit)
+        .query(Long.class)
         .list();
   }
 

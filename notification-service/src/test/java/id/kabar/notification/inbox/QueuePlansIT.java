@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -153,7 +152,7 @@ class QueuePlansIT {
     Runnable redrives = // these may scan until the table is analyzed
         () -> {
           queries.dueForRedrive(1, false);
-          queries.awaitingTemplates(Set.of());
+          queries.awaitingTemplates();
         };
     redrives.run();
     String pages = store.texts("select pg_relation_size('dead_letter') / 8192").getFirst();

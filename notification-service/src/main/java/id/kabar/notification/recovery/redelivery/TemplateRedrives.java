@@ -39,7 +39,7 @@ class TemplateRedrives {
   private final NotificationSettings.Redrive settings;
   private final EmailKinds kinds;
 
-  /** Saves reading the payloads of a missing brand at every poll. */
+  /** Saves reading the payloads at every poll. */
   private final Map<AwaitingTemplates, Needs> needs = new ConcurrentHashMap<>();
 
   TemplateRedrives(
@@ -72,18 +72,20 @@ class TemplateRedrives {
   }
 
   private List<Long> due() {
-    List<AwaitingTemplates> waiting = queries.awaitingTemplates(templates.kinds());
+    List<AwaitingTemplates> waiting = queries.awaitingTemplates();
     needs.keySet().retainAll(Set.copyOf(waiting));
     Map<Needs, Predicate<String>> usable = new HashMap<>();
-    return waiting.stream()
-        .filter(
-            each ->
-                usable
-                    .computeIfAbsent(needs.computeIfAbsent(each, this::needsOf), this::usableKinds)
-                    .test(kinds.nameOf(each.type())))
-        .limit(settings.batch())
-        .map(AwaitingTemplates::id)
-        .toList();
+    Long[] ready =
+        waiting.stream()
+            .filter(
+                each ->
+                    usable
+                        .computeIfAbsent(
+                            needs.computeIfAbsent(each, this::needsOf), this::usableKinds)
+                        .test(kinds.nameOf(each.type())))
+            .map(AwaitingTemplates::id)
+            .toArray(Long[]::new);
+    return ready.length == 0 ? List.of() : queries.redrivingAutomatically(ready, settings.batch());
   }
 
   private Needs needsOf(AwaitingTemplates email) {

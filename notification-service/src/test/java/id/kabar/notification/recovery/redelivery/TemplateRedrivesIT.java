@@ -65,6 +65,24 @@ class TemplateRedrivesIT extends RunningService {
         .isEqualTo("REDRIVE");
   }
 
+  @Test
+  void emailThatMayHaveBeenSentIsNotRetriedAlthoughItsTemplatesExist() {
+    UUID event = UUID.randomUUID();
+    jdbc.sql(
+            """
+            select add_to_ledger(:id, :id, 'id.kabar.OrderPaid.v1', unknown_since => now(), unknown_provider => 'unknown'),
+                   open_dead_letter(:id, :id, 'UNEXPECTED', '', 1, now(), now(), false, reason => 'TEMPLATES_MISSING')
+            """)
+        .param("id", event)
+        .query()
+        .singleRow();
+
+    redrives.redrive();
+
+    assertThat(one(Integer.class, "select redrives from dead_letter where event_id = ?", event))
+        .isZero();
+  }
+
   private void publish(UUID order, UUID event, String start, String type) {
     records()
         .value(order.toString(), OrderPaidRecords.json(event, order).replace("{", start), type);
