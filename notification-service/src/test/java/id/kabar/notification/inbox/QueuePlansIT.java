@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -48,6 +49,7 @@ class QueuePlansIT {
   private static final int BATCH = 20;
   private static final int REFUSED = 5;
   private static final int BOUNCES = 3_000;
+  private static final int UNHANDLED = 2_000;
 
   /** A scan of the smaller inbox alone reads over 1,300 buffers. */
   private static final int MAX_BUFFERS_PER_EMAIL = 60;
@@ -157,6 +159,79 @@ class QueuePlansIT {
     redrives.run();
     String pages = store.texts("select pg_relation_size('dead_letter') / 8192").getFirst();
     assertReadsAtMost(Long.parseLong(pages) - 1, redrives); // including their planning
+  }
+
+  @Test
+  void periodicStatementsLookUpNothingForUnsentEmailsThatNeedAPerson() {
+    Map<String, Object> parameters =
+        new HashMap<>(store.component(DeadLetterRules.class).parameters());
+    parameters.putAll(Map.of("limit", 25, "probe", false, "from", "-infinity", "to", "infinity"));
+    parameters.put("statuses", new String[] {"DEAD_LETTER"});
+    Runnable statements =
+        () ->
+            Stream.of(
+                    "deadletter/count-needing-person",
+                    "deadletter/resolve-sent",
+                    "deadletter/awaiting-templates",
+                    "deadletter/due-for-redrive",
+                    "inbox/pending",
+                    "operations/alerts/failed-emails",
+                    "recovery/reconciliation/balance",
+                    "recovery/reconciliation/note-attention",
+                    "recovery/reconciliation/reopen-unsent",
+                    "recovery/webhooks/claim-searches")
+                .forEach(
+                    name ->
+                        measure(name, () -> store.statements.update(statement(name), parameters)));
+    planOnEmptyTables(statements);
+    fillWithUnhandledFailures();
+
+    for (String maintenance : List.of("vacuum", "analyze")) {
+      store.run(maintenance);
+      statements.run(); // notes the emails, and planning reads buffers too
+      statements.run();
+      assertThat(buffers)
+          .allSatisfy((name, read) -> assertThat(read).as(name).isBetween(1L, UNHANDLED / 4L));
+      assertThat(buffers.get("recovery/reconciliation/reopen-unsent")).isLessThan(UNHANDLED / 16L);
+    }
+    assertThat(store.texts("select reason || ' ' || count(*) from attention_outcome group by reason"))
+        .containsExactlyInAnyOrder(
+            "REJECTED 250", "OUTCOME_UNKNOWN 500", "PROVIDER_UNAVAILABLE 250", "TEMPLATES_MISSING 250");
+  }
+
+  /** Eight kinds, in the order of their failures. Their rows in the other tables are scattered. */
+  private void fillWithUnhandledFailures() {
+    store.run(
+        """
+        create temp table failures as
+        select md5('event' || n)::uuid as event, md5('order' || n)::uuid as its_order, kind.*,
+               now() - interval '1 year' + n * interval '1 hour' as at
+        from generate_series(1, %d) n
+        join (values (0, 'REJECTED', null), (1, 'REJECTED', 'copy'), (2, 'REJECTED', 'forced'), (3, 'OUTCOME_UNKNOWN', 'unknown'),
+                     (4, 'PROVIDER_UNAVAILABLE', null), (5, 'UNEXPECTED', 'no templates'), (6, 'POISON', null),
+                     (7, 'NOT_SENT_BY_PROVIDER', null)) kind (place, cause, detail) on place = n %% 8;
+        insert into processed_event
+            (event_id, order_id, state, attempts, type, last_failed_at, copy_of, overridden_unknown_since, unknown_since)
+        select event, its_order, 'UNSENT', 1, 'type', at, case detail when 'copy' then its_order end,
+               case detail when 'forced' then at end, case detail when 'unknown' then now() end
+        from failures where place < 6 order by event;
+        insert into processed_event (event_id, order_id, state, attempts, type, provider_message_id, sent_at)
+        select gen_random_uuid(), gen_random_uuid(), 'SENT', 1, 'type', n, now() from generate_series(1, 2000) n;
+        insert into dead_letter
+            (reference, event_id, order_id, cause, reason, detail, state, attempts, redrives, first_failed_at, last_failed_at, headers)
+        select event, case when cause <> 'POISON' then event end, its_order, cause,
+               case detail when 'no templates' then 'TEMPLATES_MISSING' end, '', 'OPEN', 1, 1000, at, at, '[]'
+        from failures order by at;
+        insert into expected_event (event_id, order_id, occurred_at, type, status)
+        select event, its_order, at, 'type', 'DEAD_LETTER' from failures where cause <> 'POISON';
+        with counts as (delete from expected_event_count returning *)
+        insert into expected_event_count select * from counts order by md5(hour::text);
+        insert into message_search select event, now() + interval '1 hour' from failures where detail = 'unknown';
+        insert into resend (event_id, order_id, original_id, operator, reason, recipient)
+        values (md5('event8')::uuid, gen_random_uuid(), gen_random_uuid(), '', '', ''); -- noted as its original
+        drop table failures
+        """
+            .formatted(UNHANDLED));
   }
 
   @Test

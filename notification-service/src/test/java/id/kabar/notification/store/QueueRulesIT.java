@@ -59,11 +59,14 @@ class QueueRulesIT {
         from unnest('{BOUNCED, NOT_SENT_BY_PROVIDER, REJECTED, PROVIDER_UNAVAILABLE}'::text[]) cause,
              unnest('{OPEN, REPLAYED, DISCARDED}'::text[]) state,
              unnest('{pruned, SENT, UNSENT, ERASED}'::text[]) ledger,
+             unnest('{0, 5}'::integer[]) redrives,
              unnest('{nothing, queued, resent, resent under another order, receipt resent}'::text[]) since;
-        insert into dead_letter (reference, event_id, order_id, cause, detail, state, attempts, first_failed_at, last_failed_at, headers)
-        select event::text, event, its_order, cause, '', state, 1, now(), now(), '[]'::json from cases
+        insert into dead_letter (reference, event_id, order_id, cause, detail, state, attempts, redrives, first_failed_at, last_failed_at, headers)
+        select event::text, event, its_order, cause, '', state, 1, redrives, now(), now(), '[]'::json from cases
+        union all -- unreadable records
+        select its_order::text, null, its_order, 'POISON', '', state, 1, 0, now(), now(), '[]' from cases where cause = 'REJECTED'
         union all -- more than the exceptions
-        select n::text, gen_random_uuid(), null, 'BOUNCED', '', 'OPEN', 1, now(), now(), '[]' from generate_series(1, 1000) n;
+        select n::text, gen_random_uuid(), null, 'BOUNCED', '', 'OPEN', 1, 0, now(), now(), '[]' from generate_series(1, 2500) n;
         insert into processed_event (event_id, order_id, state, attempts, provider_message_id, sent_at, closed_at)
         select event, its_order, ledger, 1, '', case when ledger = 'SENT' then now() end, case when ledger = 'ERASED' then now() end
         from cases where ledger <> 'pruned';
@@ -85,7 +88,7 @@ class QueueRulesIT {
                 .formatted(rules));
 
     assertThat(actors)
-        .hasSize(1_080)
+        .hasSize(2_700)
         .isEqualTo(
             store.texts(
                 """

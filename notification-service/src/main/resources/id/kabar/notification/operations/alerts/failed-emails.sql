@@ -1,12 +1,12 @@
 -- The dead letters that need a person, and the closed ones of the last hour, grouped by the provider's reply.
 -- The reply is null where it cannot make the failure routine: for the shop's copy, and for an email that may have arrived.
 with failed as (
-    select event_id, cause, detail, last_failed_at, true as open
+    select event_id, cause, detail, last_failed_at, true as open, is_copy or was_in_doubt as special
     from open_dead_letter_actors(
         :maxReplays, :maxRedrives, cast(:backoff as interval), cast(:maxBackoff as interval), cast(:keyWindows as json))
     where next_actor = 'PERSON'
     union all
-    select event_id, cause, detail, last_failed_at, false
+    select event_id, cause, detail, last_failed_at, false, null
     from dead_letter
     where settled_at > now() - interval '1 hour' and last_failed_at > now() - interval '1 hour'
 ), ledger as materialized (
@@ -17,8 +17,9 @@ with failed as (
     where state = 'SENT' and sent_at < (select begins_at from ledger)
 )
 select cause,
-       -- A failure is reported after the send. If it precedes the ledger, its row was pruned, and the look-up is skipped.
-       case when is_reported_failure(cause) and last_failed_at < (select begins_at from ledger)
+       case when special is not null then case when cause = 'REJECTED' and not special then detail end
+            -- A failure is reported after the send. If it precedes the ledger, its row was pruned, and the look-up is skipped.
+            when is_reported_failure(cause) and last_failed_at < (select begins_at from ledger)
                  and not jsonb_exists((select ids from older_copies), event_id::text)
             then detail
             when (cause = 'REJECTED' or is_reported_failure(cause)) and not exists (

@@ -6,7 +6,8 @@ with period as (
   from (select cast(:from as timestamptz) as low, cast(:to as timestamptz) as high) given
 ), counted as (
   select status, recovered, events
-  from period, expected_event_count
+  -- An open dead letter keeps its hour for years, and the index would read a page for each.
+  from period, (select * from expected_event_count offset 0) counts
   where hour >= first_hour and hour < last_hour
   union all
   select e.status, e.recovered_at is not null, 1

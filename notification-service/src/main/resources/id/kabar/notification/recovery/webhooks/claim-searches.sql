@@ -2,10 +2,9 @@
 -- clause gives each search to one instance.
 insert into message_search as s (event_id, due_at)
 select e.event_id, now() + least((now() - e.unknown_since) / 2 + interval '5 seconds', interval '6 hours')
-from processed_event e
-where e.state = 'UNSENT'
-  and e.unknown_since > now() - interval '45 days'
-  and coalesce((select due_at from message_search m where m.event_id = e.event_id), now()) <= now()
+from unsent_ledger_rows(null) e
+where e.unknown_since > now() - interval '45 days'
+  and not jsonb_exists((select coalesce(jsonb_object_agg(event_id, true), '{}') from message_search where due_at > now()), e.event_id::text)
 order by e.unknown_since, e.event_id
 limit :limit
 on conflict (event_id) do update
