@@ -120,6 +120,11 @@ public record Fault(Kind kind, String detail, String fix) {
   private static final String NAME_THE_TENANT =
       "For Supabase's pooler, set orders.shop-outbox.username to kabar.PROJECT, with the project's reference, and copy the pooler's host from the dashboard into orders.shop-outbox.url.";
 
+  private static final int PLUGIN_NOT_LOADED = 1524;
+
+  private static final String CHANGE_THE_PLUGIN =
+      "MySQL 8.4 no longer loads mysql_native_password. Check orders.shop-outbox.username, and run: alter user NAME identified with caching_sha2_password by 'PASSWORD'. That plugin needs TLS, or allowPublicKeyRetrieval=true in orders.shop-outbox.url. On MariaDB, install the account's plugin.";
+
   private static final String LISTEN =
       " It must listen on the URL's address: see listen_addresses (PostgreSQL) or the last bind-address (MySQL, MariaDB). For host.docker.internal, that is Docker's address, usually 172.17.0.1. Before you change bind-address, read the warning in step 3 of docs/guides/go-live.md.";
 
@@ -128,6 +133,9 @@ public record Fault(Kind kind, String detail, String fix) {
     Fault fault = of(failure);
     if (ABOUT_TENANT.matcher(fault.detail).find()) {
       return new Fault(Kind.LOGIN_REJECTED, fault.detail, NAME_THE_TENANT);
+    }
+    if (sqlCauses(failure).stream().anyMatch(sql -> sql.getErrorCode() == PLUGIN_NOT_LOADED)) {
+      return new Fault(Kind.LOGIN_REJECTED, fault.detail, CHANGE_THE_PLUGIN);
     }
     if (fault.kind != Kind.UNAVAILABLE && fault.kind != Kind.FAILING) {
       return fault;

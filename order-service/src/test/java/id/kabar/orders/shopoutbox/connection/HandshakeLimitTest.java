@@ -90,6 +90,15 @@ class HandshakeLimitTest {
     assertThat(connections).hasValue(47);
   }
 
+  @Test
+  void missingAuthenticationPluginIsARejectedLogin() {
+    respondWith("\27\0\0\0\377\364\5Plugin is not loaded"); // error 1524
+
+    assertThat(attempts(60, Duration.ofSeconds(1))).containsOnly(Fault.Kind.LOGIN_REJECTED);
+    assertThat(connections).hasValue(4);
+    assertThat(attempt().fix()).contains("caching_sha2_password");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"mysql", "postgresql"})
   void closedPortNamesTheListeningAddress(String name) throws IOException {

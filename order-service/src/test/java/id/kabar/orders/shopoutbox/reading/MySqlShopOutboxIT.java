@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.testservers.Database;
 import id.kabar.testservers.MySqlServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +29,17 @@ class MySqlShopOutboxIT extends InnoDbContract {
         .contains("TLS");
     assertTlsFails(at("localhost", "sslMode=verify-full" + authority));
     assertTlsFails(at("127.0.0.1", "sslMode=verify-full"));
+  }
+
+  /** The account is as an upgrade from MySQL 8.0 leaves it. */
+  @Test
+  void accountOfTheFormerDefaultPluginIsARejectedLogin() {
+    Database upgraded = server.createUser("shop", "upgraded", "select on shop.*");
+    administer(
+        "update mysql.user set plugin = 'mysql_native_password', authentication_string = '' where user = 'upgraded'; flush privileges");
+
+    assertThat(doctor(upgraded).toString())
+        .contains("rejects the login", "is not loaded", "caching_sha2_password", "pause");
   }
 
   private void present(Path authority, Path file, Path key) {
