@@ -2,10 +2,12 @@ package id.kabar.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.testservers.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 @WholeService
 class ManagementIT {
@@ -36,6 +38,24 @@ class ManagementIT {
         .containsExactlyInAnyOrder("db", "dbWritable", "readinessState");
     assertThat(shop.manage("/actuator/health/liveness").body()).isEqualTo("{\"status\":\"UP\"}");
     assertThat(shop.manage("/actuator/health").body()).doesNotContain("details");
+  }
+
+  @Test
+  void doctorWarnsOfAChangedCollation() {
+    String name = shop.sql().queryForObject("select current_database()", String.class);
+    JdbcClient admin = TestPostgres.shared().admin().client();
+    admin.sql("update pg_database set datcollversion = '0.1' where datname = ?").param(name).update();
+    try {
+      assertThat(shop.get("/diagnostics", Shop.operator()).body())
+          .contains("The collation of the database " + name + " has changed from version 0.1");
+    } finally {
+      admin
+          .sql(
+              "update pg_database set datcollversion = pg_database_collation_actual_version(oid) where datname = ?")
+          .param(name)
+          .update();
+    }
+    assertThat(shop.get("/diagnostics", Shop.operator()).body()).doesNotContain("collation");
   }
 
   @Test

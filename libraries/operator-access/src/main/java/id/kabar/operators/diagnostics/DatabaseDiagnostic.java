@@ -5,10 +5,17 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Checks that PostgreSQL is a supported version, accepts writes, and cannot lose a commit. */
+/**
+ * Checks that PostgreSQL is a supported version, accepts writes, cannot lose a commit, and sorts
+ * text as it did when it built the indexes.
+ */
 public final class DatabaseDiagnostic implements Diagnostic {
 
   private static final int OLDEST_VERSION = 15;
@@ -22,7 +29,12 @@ public final class DatabaseDiagnostic implements Diagnostic {
              current_setting('fsync')::boolean as fsync,
              current_setting('synchronous_commit') as synchronous_commit,
              current_setting('synchronous_standby_names') <> '' as requires_standby,
-             (select count(*) from pg_stat_replication) as standbys
+             (select count(*) from pg_stat_replication) as standbys,
+             quote_ident(datname) as database,
+             datcollversion as recorded_collation,
+             pg_database_collation_actual_version(oid) as actual_collation
+      from pg_database
+      where datname = current_database()
       """;
 
   private final DataSource database;
@@ -51,14 +63,20 @@ public final class DatabaseDiagnostic implements Diagnostic {
         Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(SERVER)) {
       row.next();
-      return assess(
+      var server =
           new Server(
               row.getInt("version"),
               row.getBoolean("read_only"),
               row.getBoolean("fsync"),
               row.getString("synchronous_commit"),
               row.getBoolean("requires_standby"),
-              row.getInt("standbys")));
+              row.getInt("standbys"));
+      Optional<Finding> collation =
+          collation(
+              row.getString("database"),
+              row.getString("recorded_collation"),
+              row.getString("actual_collation"));
+      return Stream.concat(assess(server).stream(), collation.stream()).toList();
     } catch (SQLException e) {
       return List.of(
           Finding.error(
@@ -70,6 +88,30 @@ public final class DatabaseDiagnostic implements Diagnostic {
 
   static List<Finding> assess(Server server) {
     return List.of(version(server.version()), durability(server));
+  }
+
+  /**
+   * Kabar's indexes use the database's default collation, or "C", which never changes. A library
+   * such as musl has no version, and PostgreSQL cannot refresh a version from or to null.
+   */
+  static Optional<Finding> collation(
+      String database, @Nullable String recorded, @Nullable String actual) {
+    if (Objects.equals(recorded, actual)) {
+      return Optional.empty();
+    }
+    String repair =
+        recorded == null || actual == null
+            ? "Dump the database, and restore it into a new one."
+            : "As its owner, run `REINDEX DATABASE CONCURRENTLY %1$s`, then `ALTER DATABASE %1$s REFRESH COLLATION VERSION`."
+                .formatted(database);
+    return Optional.of(
+        Finding.warning(
+            "The collation of the database %s has changed from version %s to %s: searches, erasures and checks for duplicates can miss rows."
+                .formatted(
+                    database,
+                    Objects.toString(recorded, "unknown"),
+                    Objects.toString(actual, "unknown")),
+            repair + " Afterwards, repeat the erasures that were made since the change."));
   }
 
   private static Finding version(int version) {

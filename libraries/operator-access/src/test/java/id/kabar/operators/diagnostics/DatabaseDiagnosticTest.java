@@ -41,4 +41,23 @@ class DatabaseDiagnosticTest {
     assertThat(DatabaseDiagnostic.assess(server))
         .allMatch(finding -> finding.needsServers() == finding.message().startsWith("No standby"));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2.36, 2.41, REINDEX DATABASE CONCURRENTLY orders.*DATABASE orders REFRESH COLLATION VERSION",
+    "2.36,     , Dump the database",
+    "    , 2.41, Dump the database"
+  })
+  void warnsOfAChangedCollation(String recorded, String actual, String fix) {
+    Finding finding = DatabaseDiagnostic.collation("orders", recorded, actual).orElseThrow();
+
+    assertThat(finding.severity()).isEqualTo(Severity.WARNING);
+    assertThat(finding.fix()).containsPattern(fix);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2.36, 2.36", ","})
+  void unchangedCollationHasNoFinding(String recorded, String actual) {
+    assertThat(DatabaseDiagnostic.collation("orders", recorded, actual)).isEmpty();
+  }
 }
