@@ -2,6 +2,9 @@ package id.kabar.relay.monitoring;
 
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
+import id.kabar.relay.publish.Availability;
+import id.kabar.relay.publish.Broker;
+import id.kabar.support.database.ServerErrors;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.dao.DataAccessException;
@@ -13,9 +16,13 @@ final class OutboxDiagnostic implements Diagnostic {
   private static final Duration OVERDUE = Duration.ofMinutes(1);
 
   private final OutboxMonitor monitor;
+  private final Availability database;
+  private final Broker broker;
 
-  OutboxDiagnostic(OutboxMonitor monitor) {
+  OutboxDiagnostic(OutboxMonitor monitor, Availability database, Broker broker) {
     this.monitor = monitor;
+    this.database = database;
+    this.broker = broker;
   }
 
   @Override
@@ -25,12 +32,20 @@ final class OutboxDiagnostic implements Diagnostic {
 
   @Override
   public List<Finding> run() {
+    Availability.Outage outage = database.outage();
+    if (outage != null && broker.outage() == null) { // without Kafka, no worker tries the database
+      return List.of(
+          Finding.error(
+              "The relay cannot use the orders database: " + outage.reason(),
+              "Fix that cause; publishing resumes automatically. If no connection succeeds, check PostgreSQL and spring.datasource.*."));
+    }
     try {
       return List.of(assess(monitor.measureNow()));
     } catch (DataAccessException | TransactionException e) {
       return List.of(
           Finding.error(
-              "Cannot read the outbox: " + e.getMostSpecificCause().getMessage(),
+              "Cannot read the outbox in the orders database: "
+                  + ServerErrors.quote(e).orElse(e.getMostSpecificCause().getMessage()),
               "Check PostgreSQL and spring.datasource.*. order-service creates the tables at its first start."));
     }
   }

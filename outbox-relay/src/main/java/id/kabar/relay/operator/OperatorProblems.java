@@ -2,6 +2,7 @@ package id.kabar.relay.operator;
 
 import id.kabar.support.addresses.Reasons;
 import id.kabar.support.database.PoolTimeouts;
+import id.kabar.support.database.ServerErrors;
 import java.net.URI;
 import java.sql.SQLException;
 import java.util.UUID;
@@ -53,7 +54,9 @@ class OperatorProblems {
     }
     log.warn("Database access failed for an operator request: {}", e.getMessage());
     return unavailable(
-        "The database is unavailable or timed out; nothing was changed. Retry, or use a shorter time range.");
+        ServerErrors.rejection("orders", e)
+            .orElse(
+                "The database is unavailable or timed out; nothing was changed. Retry, or use a shorter time range."));
   }
 
   private static ProblemDetail unavailable(String text) {

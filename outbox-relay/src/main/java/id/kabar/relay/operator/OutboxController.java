@@ -21,7 +21,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows the outbox, and pauses and resumes all its relays. */
 @RestController
 @RequestMapping("/outbox")
-record OutboxController(RelayPause pause, OutboxMonitor monitor, Broker broker) {
+record OutboxController(
+    RelayPause pause, OutboxMonitor monitor, Broker broker, Availability database) {
 
   private static final Logger log = LoggerFactory.getLogger(OutboxController.class);
 
@@ -33,6 +34,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor, Broker broker) 
    * @param workers database sessions that publish, of all relays
    * @param paused null while the relays may publish
    * @param kafkaOutage null unless this relay has found that it cannot publish to Kafka
+   * @param databaseOutage null unless this relay's latest batch has failed in the database
    * @param doorbell whether this relay receives notifications: hears, deaf or off
    */
   record Status(
@@ -44,6 +46,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor, Broker broker) 
       int workers,
       RelayPause.@Nullable Pause paused,
       Availability.@Nullable Outage kafkaOutage,
+      Availability.@Nullable Outage databaseOutage,
       String doorbell,
       int archiveDaysAhead,
       int replays,
@@ -75,6 +78,7 @@ record OutboxController(RelayPause pause, OutboxMonitor monitor, Broker broker) 
         outbox.workers(),
         pause.paused(),
         broker.outage(),
+        database.outage(),
         monitor.wakeUpState(),
         outbox.archiveDaysAhead(),
         outbox.replays(),

@@ -6,6 +6,7 @@ import id.kabar.relay.outbox.Outbox;
 import id.kabar.relay.publish.OutboxRelay.Pace;
 import id.kabar.relay.wakeup.WakeUp;
 import id.kabar.relay.wakeup.WakeUpListener;
+import id.kabar.support.database.ServerErrors;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -125,11 +126,11 @@ final class Worker implements Runnable {
   }
 
   private static String reason(SQLException e) {
-    String message = String.valueOf(e.getMessage());
+    String message = ServerErrors.quote(e).orElse(String.valueOf(e.getMessage()));
     return switch (String.valueOf(e.getSQLState())) {
-      case "42P01" -> "the outbox tables do not exist yet; order-service's migration creates them";
+      case "42P01" -> message + "; if the outbox tables do not exist yet, start order-service";
       case "42703", "42883" ->
-          "the outbox schema is out of date; upgrade order-service, which migrates it";
+          message + "; if the outbox schema is out of date, upgrade order-service";
       case "25006", "42501", "53100" ->
           "publishing is suspended because events cannot be marked published: " + message;
       default -> message;

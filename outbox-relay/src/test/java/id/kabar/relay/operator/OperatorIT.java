@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.relay.OutboxRelayApplication;
 import id.kabar.relay.outbox.GivenOutbox;
+import id.kabar.relay.publish.Availability;
 import id.kabar.relay.publish.GivenRelay;
 import id.kabar.relay.publish.GivenTopic;
 import id.kabar.relay.publish.GivenTopic.Message;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatusCode;
@@ -79,6 +82,43 @@ class OperatorIT {
   void nothingWasPublishedYet() {
     outbox.awaitPublished();
     outbox.execute("truncate outbox_archive, outbox_audit");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          revoke delete on outbox_event from outbox_relay | grant delete on outbox_event to outbox_relay | permission denied for table outbox_event (SQL state 42501)
+          create trigger broken before delete on outbox_event execute function broken() | drop trigger broken on outbox_event | SQL state P0001
+          revoke select on outbox_event from outbox_relay | grant select on outbox_event to outbox_relay | permission denied for table outbox_event (SQL state 42501)
+          """)
+  void doctorAndStatusNameAFailingStatementUntilItSucceeds(
+      String breaks, String fixes, String error) {
+    Availability database = relay.getBean(Availability.class);
+    outbox.execute(
+        "create or replace function broken() returns trigger language plpgsql as $$ begin raise 'ani@example.com'; end $$");
+    outbox.execute(breaks);
+    outbox.append("a");
+    try {
+      await().until(() -> database.outage() != null);
+
+      // An idle worker ends the outage until the next batch fails.
+      await()
+          .untilAsserted(
+              () -> {
+                assertThat(get("/diagnostics", String.class))
+                    .contains("orders database", error)
+                    .doesNotContain("ani@", "Check Kafka");
+                assertThat(get("/outbox", String.class)).contains(error).doesNotContain("ani@");
+              });
+    } finally {
+      outbox.execute(fixes);
+    }
+    outbox.awaitPublished();
+    await().until(() -> database.outage() == null);
+    assertThat(get("/diagnostics", String.class)).contains("No events are parked or overdue");
+    assertThat(get("/outbox", String.class)).contains("\"databaseOutage\":null");
   }
 
   @Test

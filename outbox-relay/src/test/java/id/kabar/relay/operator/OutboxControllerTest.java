@@ -22,7 +22,7 @@ class OutboxControllerTest {
     when(monitor.measureNow()).thenReturn(new OutboxStatus(List.of(), 0, 0, 0, 0, 7, 1, 2));
     when(broker.outage()).thenReturn(new Outage(Instant.EPOCH, "timed out"));
 
-    var status = new OutboxController(mock(), monitor, broker).status();
+    var status = new OutboxController(mock(), monitor, broker, mock()).status();
 
     assertThat(JsonMapper.shared().writeValueAsString(status))
         .contains("\"kafkaOutage\":{\"since\":\"1970-01-01T00:00:00Z\",\"reason\":\"timed out\"}");

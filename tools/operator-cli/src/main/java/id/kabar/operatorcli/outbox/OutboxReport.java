@@ -34,6 +34,9 @@ final class OutboxReport {
     if (outbox.hasNonNull("kafkaOutage")) {
       return "This relay cannot publish to Kafka (since {kafkaOutage/since}). Waiting events: {pending}.";
     }
+    if (outbox.hasNonNull("databaseOutage")) {
+      return "This relay cannot use the orders database (since {databaseOutage/since}): {databaseOutage/reason}. Waiting events: {pending}.";
+    }
     if (outbox.path("due").asLong(0) > 0) {
       return "Waiting events: {pending}; the oldest that is due has waited {oldestDueSeconds} s.";
     }
