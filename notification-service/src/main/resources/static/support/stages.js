@@ -9,8 +9,8 @@ import { capitalized, duration } from '../format.js';
 const STAGES = {
   SHOP_OUTBOX_UNREADABLE: 'table', SHOP_OUTBOX_LATE: 'table', ORDER_SERVICE_UNAVAILABLE: 'table',
   OUTBOX_LATE: 'outbox',
-  EVENTS_UNREAD: 'kafka', EVENTS_MISSING: 'kafka',
-  LEDGER_NOT_VERIFIED: 'inbox', EMAILS_LATE: 'inbox',
+  EVENTS_UNREAD: 'kafka', EVENTS_MISSING: 'kafka', LISTENER_FAILING: 'kafka',
+  LEDGER_NOT_VERIFIED: 'inbox', EMAILS_LATE: 'inbox', SEND_LOOP_FAILING: 'inbox',
   SENDING_SUSPENDED: 'provider',
 };
 

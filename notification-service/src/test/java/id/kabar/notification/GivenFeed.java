@@ -24,6 +24,9 @@ public final class GivenFeed implements AutoCloseable {
   public volatile boolean forbidden;
   public volatile boolean shopOutboxFails;
 
+  /** The error with which order-service's database rejects requests for the feed, if any. */
+  public volatile String databaseError;
+
   /** The period of entries that were deleted unread, if any. */
   public volatile Map<String, Instant> expired;
 
@@ -81,6 +84,12 @@ public final class GivenFeed implements AutoCloseable {
       if (entries.stream().anyMatch(each -> each.rebuildFails && path.endsWith("/" + each.id))
           || (shopOutboxFails && path.equals("/shop-outbox"))) {
         exchange.sendResponseHeaders(500, -1);
+        return;
+      }
+      String error = path.startsWith("/events") ? databaseError : null;
+      if (error != null) {
+        exchange.sendResponseHeaders(500, 0);
+        JsonMapper.shared().writeValue(exchange.getResponseBody(), Map.of("databaseError", error));
         return;
       }
       Map<String, ?> body = body(exchange.getRequestURI().toString());

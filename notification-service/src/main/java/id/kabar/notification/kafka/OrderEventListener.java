@@ -25,6 +25,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.listener.AbstractConsumerSeekAware;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 
 /**
  * Moves each poll's events into the inbox before their offsets are committed, so a slow provider
@@ -42,6 +43,7 @@ class OrderEventListener extends AbstractConsumerSeekAware {
   private final SendLoop sendLoop;
   private final NewEmails emails;
   private final DeadLetters deadLetters;
+  private final ListenerFailures failures;
   private final ObservationRegistry observations;
   private final Set<String> rewinding = ConcurrentHashMap.newKeySet();
   private final Set<String> everAssigned = ConcurrentHashMap.newKeySet();
@@ -52,12 +54,14 @@ class OrderEventListener extends AbstractConsumerSeekAware {
       SendLoop sendLoop,
       NewEmails emails,
       DeadLetters deadLetters,
+      ListenerFailures failures,
       ObservationRegistry observations,
       MeterRegistry meters) {
     this.inbox = inbox;
     this.sendLoop = sendLoop;
     this.emails = emails;
     this.deadLetters = deadLetters;
+    this.failures = failures;
     this.observations = observations;
     TimeGauge.builder(
             "notification.in_hand",
@@ -103,7 +107,9 @@ class OrderEventListener extends AbstractConsumerSeekAware {
           .lowCardinalityKeyValue("spring.kafka.listener.id", listener)
           .observe(() -> enqueue(records));
       batchStarts.remove(listener);
-    } catch (DataAccessException e) {
+      failures.storing(listener).onSuccess();
+    } catch (DataAccessException | TransactionException e) {
+      failures.storing(listener).onFailure(e);
       log.warn(
           "Failed to store {} events; retrying: {}", records.size(), DatabaseErrors.describe(e));
       throw e;

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,6 +98,10 @@ class PollFailures {
 
   private static String describe(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof InconsistentGroupProtocolException) {
+        return "Another application is a member of its consumer group, with another assignor."
+            + " Stop that application, or give it a group of its own.";
+      }
       // Snappy is not on the compile class path.
       if (cause instanceof LinkageError || cause.getClass().getSimpleName().equals("SnappyError")) {
         return "Cannot load the native library for the topic's compression. It is unpacked to "

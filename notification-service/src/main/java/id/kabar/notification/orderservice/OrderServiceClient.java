@@ -291,6 +291,7 @@ public class OrderServiceClient {
           case 401 -> "; " + adviceOnToken();
           case 403 ->
               "; an API key needs the scope orders:read, and a token also orders:all; secret emails and private messages need emails:secrets too";
+          case 500, 503 -> field(response, "databaseError").map(error -> ". " + error).orElse("");
           default -> "";
         };
     return new OrderServiceException(
@@ -300,8 +301,15 @@ public class OrderServiceClient {
   }
 
   private static @Nullable String problem(ClientHttpResponse response) throws IOException {
-    String type = StoredEvent.of(response.getBody().readNBytes(MAX_PROBLEM_BYTES)).text("type");
-    return type == null ? null : type.substring(type.lastIndexOf('/') + 1);
+    return field(response, "type")
+        .map(type -> type.substring(type.lastIndexOf('/') + 1))
+        .orElse(null);
+  }
+
+  private static Optional<String> field(ClientHttpResponse problem, String name)
+      throws IOException {
+    return Optional.ofNullable(
+        StoredEvent.of(problem.getBody().readNBytes(MAX_PROBLEM_BYTES)).text(name));
   }
 
   private String adviceOnToken() {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.provider.HandoverDenied;
+import id.kabar.notification.sending.state.SendLoopHealth;
 import id.kabar.notification.store.DatabaseErrors;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,15 +39,17 @@ class MayBeSentWriter implements AutoCloseable {
 
   private final Claims claims;
   private final ResultWriter results;
+  private final SendLoopHealth health;
   private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
 
   /** Not a caller's thread: that one's deadline would interrupt the statement of all callers. */
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("may-be-sent").factory());
 
-  MayBeSentWriter(Claims claims, ResultWriter results) {
+  MayBeSentWriter(Claims claims, ResultWriter results, SendLoopHealth health) {
     this.claims = claims;
     this.results = results;
+    this.health = health;
   }
 
   /**
@@ -84,8 +87,10 @@ class MayBeSentWriter implements AutoCloseable {
       List<ClaimedEmail> emails = group.stream().map(Request::email).toList();
       Set<ClaimedEmail> marked =
           results.flushWith(sent -> claims.markMayBeSent(emails, provider, sent));
+      health.marks().onSuccess();
       group.forEach(each -> each.marked().complete(marked.contains(each.email())));
     } catch (RuntimeException e) {
+      health.marks().onFailure(e);
       group.forEach(each -> each.marked().completeExceptionally(e));
     }
   }

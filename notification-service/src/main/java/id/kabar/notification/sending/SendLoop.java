@@ -3,6 +3,7 @@ package id.kabar.notification.sending;
 import id.kabar.notification.inbox.OutageHold;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendLoopHealth;
 import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.store.DatabaseErrors;
@@ -79,12 +80,12 @@ public class SendLoop implements SmartLifecycle {
     try {
       dispatcher.writeResults();
       boolean foundWork = isRunning() && claim();
-      health.onSuccess();
+      health.loop().onSuccess();
       if (!foundWork && (isRunning() || !dispatcher.isIdle())) {
         dispatcher.awaitWork(POLL_INTERVAL);
       }
     } catch (RuntimeException e) {
-      health.onFailure(e);
+      health.loop().onFailure(e);
       if (e instanceof DataAccessException || e instanceof TransactionException) {
         log.warn(
             "Failed to claim emails or record results; retrying: {}", DatabaseErrors.describe(e));

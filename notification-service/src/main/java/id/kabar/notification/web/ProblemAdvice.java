@@ -49,7 +49,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     String detail =
         PoolTimeouts.isPoolBusy(failure)
             ? "No database connection was free in time. Retry shortly."
-            : "The database is unavailable. Retry later.";
+            : DatabaseErrors.rejection(failure).orElse("The database is unavailable. Retry later.");
     return new Rejection(HttpStatus.SERVICE_UNAVAILABLE, "database-unavailable", detail);
   }
 

@@ -39,6 +39,9 @@ class FailingPollIT extends SeveralInstances {
 
     assertThat(failing.call("GET", "/actuator/health/readiness", null).text())
         .contains("order-paid", "failed to map segment", "noexec");
+    assertThat(failing.get("/diagnostics").toString())
+        .contains("Listener order-paid keeps failing", "noexec");
+    assertThat(failing.get("/provider").path("failures").toString()).contains("noexec");
     assertThat(output.getAll())
         .containsOnlyOnce("failed to poll Kafka")
         .doesNotContain("Consumer exception");

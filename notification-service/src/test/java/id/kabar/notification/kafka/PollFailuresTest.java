@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,15 @@ class PollFailuresTest {
     fail(3, 1, new KafkaException(new SnappyError(SnappyErrorCode.FAILED_TO_LOAD_NATIVE_LIBRARY)));
 
     assertThat(failures.persistent().get("order-paid")).contains("noexec", "java.io.tmpdir");
+  }
+
+  @Test
+  void namesTheFixIfAnotherApplicationHoldsTheGroup() {
+    fail(3, 1, new InconsistentGroupProtocolException("incompatible"));
+
+    assertThat(failures.persistent().get("order-paid"))
+        .contains("Another application", "assignor")
+        .doesNotContain("restart");
   }
 
   @ParameterizedTest

@@ -41,6 +41,7 @@ import id.kabar.notification.sending.Drafts.Draft;
 import id.kabar.notification.sending.failure.GivenPolicies;
 import id.kabar.notification.sending.state.GivenRoutes;
 import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendLoopHealth;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
 import io.github.resilience4j.retry.RetryConfig;
@@ -67,7 +68,7 @@ class EmailSenderTest {
 
   private final Claims claims = mock();
   private final ResultWriter writer = new ResultWriter(mock());
-  @AutoClose private final MayBeSentWriter mayBeSent = new MayBeSentWriter(claims, writer);
+  @AutoClose private final MayBeSentWriter mayBeSent = new MayBeSentWriter(claims, writer, new SendLoopHealth());
   private final EmailComposer composer = mock();
   private final Drafts drafts = new Drafts(composer, mock());
   private final Downloads downloads = mock();

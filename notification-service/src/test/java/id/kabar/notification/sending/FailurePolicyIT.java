@@ -220,6 +220,50 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
     eventually().until(() -> health("claims") == 200);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          revoke insert on processed_event from current_user | grant insert on processed_event to current_user | SEND_LOOP_FAILING | permission denied for table processed_event (SQL state 42501)
+          create trigger broken before insert on attempt execute function broken() | drop trigger broken on attempt | SEND_LOOP_FAILING | SQL state P0001
+          revoke insert on inbox from current_user | grant insert on inbox to current_user | LISTENER_FAILING | permission denied for table inbox (SQL state 42501)
+          """)
+  void statementThatKeepsFailingIsNamedUntilItSucceeds(
+      String breaks, String fixes, String code, String error) {
+    jdbc.sql(
+            "create or replace function broken() returns trigger language plpgsql as $$ begin raise 'ani@example.com'; end $$")
+        .update();
+    PROVIDER.answers(422);
+    jdbc.sql(breaks).update();
+    UUID event = records().paid();
+    try {
+      eventually().until(() -> get("/provider").path("failures").toString().contains(error));
+
+      assertThat(get("/diagnostics").toString())
+          .contains("The notifications database", error)
+          .doesNotContain("ani@");
+      eventually().untilAsserted(() -> assertThat(get("/flow").toString()).contains(code, error));
+    } finally {
+      jdbc.sql(fixes).update();
+    }
+    awaitDeadLetter(event, "OPEN REJECTED");
+    eventually().until(() -> !get("/provider").path("failures").toString().contains(error));
+    assertThat(get("/diagnostics").toString()).doesNotContain(error);
+  }
+
+  @Test
+  void statusThatTheDatabaseRejectsNamesTheError() {
+    jdbc.sql("revoke select on inbox from current_user").update();
+    try {
+      assertThat(operator().call("GET", "/provider", null).text())
+          .contains("The notifications database", "permission denied for table inbox");
+    } finally {
+      jdbc.sql("grant select on inbox to current_user").update();
+    }
+    eventually().until(() -> health("claims") == 200);
+  }
+
   @Test
   void loginCheckSendsNoEmail() {
     assertThat(post("/provider/check", "{}").text())

@@ -10,6 +10,7 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.provider.HandoverDenied;
+import id.kabar.notification.sending.state.SendLoopHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -41,9 +42,10 @@ class MayBeSentWriterTest {
 
   private final BlockingQueue<Statement> statements = new LinkedBlockingQueue<>();
   private final Claims claims = mock();
+  private final SendLoopHealth health = new SendLoopHealth();
 
   @AutoClose
-  private final MayBeSentWriter writer = new MayBeSentWriter(claims, new ResultWriter(mock()));
+  private final MayBeSentWriter writer = new MayBeSentWriter(claims, new ResultWriter(mock()), health);
 
   @BeforeEach
   void holdEveryStatement() {
@@ -56,6 +58,22 @@ class MayBeSentWriterTest {
               statements.add(statement);
               return statement.marked().join();
             });
+  }
+
+  @Test
+  void markThatKeepsFailingIsReportedUntilItSucceeds() throws Exception {
+    for (int attempt = 0; attempt < 3; attempt++) {
+      Caller caller = waiting("smtp");
+      statements.take().marked().completeExceptionally(new IllegalStateException("it failed"));
+      assertDenied(caller, "it failed");
+    }
+    assertThat(health.failures()).hasSize(1);
+
+    Caller caller = waiting("smtp");
+    statements.take().commit(caller);
+    caller.mark().get();
+
+    assertThat(health.failures()).isEmpty();
   }
 
   @Test

@@ -3,6 +3,7 @@ package id.kabar.orders.api;
 import static org.springframework.core.NestedExceptionUtils.getMostSpecificCause;
 
 import id.kabar.support.database.PoolTimeouts;
+import id.kabar.support.database.ServerErrors;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
@@ -34,6 +35,9 @@ class HttpProblems extends ResponseEntityExceptionHandler {
   private static final Logger log = LoggerFactory.getLogger(HttpProblems.class);
   private static final String RETRY_SECONDS = "2";
 
+  /** Its reader, reconciliation, shows the database's error to operators. */
+  private static final String FEED = "/events";
+
   // Hikari closes a connection that broke, and whoever still holds it learns no more than this.
   private static final String CLOSED_BY_THE_POOL = "Connection is closed";
 
@@ -54,6 +58,18 @@ class HttpProblems extends ResponseEntityExceptionHandler {
           ? response(rejection, HttpHeaders.EMPTY, status)
           : createResponseEntity(rejection, HttpHeaders.EMPTY, status, request);
     }
+    ResponseEntity<Object> response = unexpected(failure);
+    if (response != null
+        && response.getBody() instanceof ProblemDetail problem
+        && request instanceof ServletWebRequest http
+        && http.getRequest().getServletPath().startsWith(FEED)) {
+      ServerErrors.rejection("orders", failure)
+          .ifPresent(error -> problem.setProperty("databaseError", error));
+    }
+    return response;
+  }
+
+  private static @Nullable ResponseEntity<Object> unexpected(Exception failure) {
     Throwable cause = getMostSpecificCause(failure);
     if (causes(failure).anyMatch(HttpProblems::isReadOnly)) {
       log.warn("The database is read-only: {}", cause.getMessage());

@@ -53,6 +53,18 @@ class EventFeedIT {
   }
 
   @Test
+  void namesTheErrorOfTheDatabase() {
+    shop.sql().execute("revoke delete on event_feed_intake from current_user");
+    try {
+      assertThat(shop.get("/events").text("databaseError"))
+          .isEqualTo(
+              "The orders database returned an error: permission denied for table event_feed_intake (SQL state 42501)");
+    } finally {
+      shop.sql().execute("grant delete on event_feed_intake to current_user");
+    }
+  }
+
+  @Test
   void lateCommitIsListedAndDelaysNoOtherEvent() throws SQLException {
     String late = UUID.randomUUID().toString();
     try (Connection slow = requireNonNull(shop.sql().getDataSource()).getConnection();

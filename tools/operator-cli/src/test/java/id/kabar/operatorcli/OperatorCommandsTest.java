@@ -85,6 +85,10 @@ class OperatorCommandsTest {
       textBlock =
           """
           {"gate":"OPEN","manual":"AUTOMATIC"} | Sending is active.
+          {"gate":"OPEN","manual":"AUTOMATIC","failures":[]} | Sending is active.
+          {"gate":"OPEN","manual":"AUTOMATIC","failures":["It fails: {gate} 5%","So does this"]} | Sending is not suspended, but these failures persist: / It fails: {gate} 5% / So does this
+          {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"a move","failures":["It fails"]} | Sending is paused by dewi: a move / It fails
+          {"gate":"OPEN","verifyingLedger":true,"failures":["It fails"]} | Sending is suspended until the ledger is verified. / It fails
           {"gate":"OPEN","manual":"FORCED","verifyingLedger":true} | Sending is suspended until the ledger is verified, which requires Kafka.
           {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"they move"} | Sending is paused by dewi: they move
           {"gate":"OPEN","manual":"FORCED","manualBy":"dewi","manualReason":"it works"} | Sending is forced by dewi: it works
@@ -260,6 +264,7 @@ class OperatorCommandsTest {
           """
           "pending":0,"paused":null,"kafkaOutage":null     | No event waits in the outbox.
           "pending":0,"kafkaOutage":{"since":"12:00"}      | This relay cannot publish to Kafka (since 12:00). Waiting events: 0.
+          "databaseOutage":{"since":"12:00","reason":"no"} | This relay cannot use the orders database (since 12:00): no.
           "paused":{"operator":"dewi","reason":"5% {due}"} | Publishing is paused by dewi: 5% {due}
           "pending":3,"due":2,"oldestDueSeconds":70        | Waiting events: 3; the oldest that is due has waited 70 s.
           "pending":3,"due":0,"parked":1                   | Waiting events: 3; none can be published now. Parked events: 1.

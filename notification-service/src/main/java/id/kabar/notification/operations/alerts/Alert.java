@@ -32,6 +32,16 @@ enum Alert {
       "Events are not read from Kafka",
       "Check that Kafka is running. notification-service's log shows the cause.",
       "Emails no longer wait in Kafka"),
+  SEND_LOOP_FAILING(
+      5,
+      "The send loop keeps failing",
+      "Fix the error that `kabar notifications status` shows. Sending resumes automatically.",
+      "The send loop works again"),
+  LISTENER_FAILING(
+      5,
+      "A listener keeps failing",
+      "Fix the error that `kabar notifications status` shows.",
+      "The listeners work again"),
   ORDER_SERVICE_UNAVAILABLE(
       5,
       "Requests to order-service fail",
@@ -55,7 +65,7 @@ enum Alert {
   LEDGER_NOT_VERIFIED(
       2,
       "Sending is suspended until the ledger is verified",
-      "Verification requires Kafka. Check that Kafka is running and reachable.",
+      "Verification requires Kafka and the database. `kabar reconcile` shows which of them fails.",
       "Emails no longer wait for the ledger to be verified"),
   REPORTS_REJECTED(
       5,
@@ -65,7 +75,7 @@ enum Alert {
   OUTBOX_LATE(
       1,
       "Kabar's outbox is late",
-      "Check that Kafka and outbox-relay are running. `kabar outbox status` shows a pause and parked events.",
+      "Run `kabar outbox status` for the cause. If it gets no response, start outbox-relay.",
       "Emails no longer wait in Kabar's outbox"),
   SHOP_OUTBOX_LATE(
       2,
@@ -85,7 +95,7 @@ enum Alert {
   RECONCILIATION_FAILING(
       5,
       "Reconciliation fails",
-      "Check that order-service and Kafka are running and reachable. `kabar reconcile` shows the cause.",
+      "Fix the cause that `kabar reconcile` shows. Reconciliation resumes automatically.",
       "Late and missing emails can be detected again");
 
   private final int delayMinutes;

@@ -1,5 +1,6 @@
 package id.kabar.notification.operations.alerts;
 
+import id.kabar.notification.kafka.ListenerFailures;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -24,6 +25,7 @@ record ArrivalConditions(
     OrderServiceClient client,
     OrderService orders,
     OrderDirectory directory,
+    ListenerFailures listeners,
     Clock clock) {
 
   /** False if the settings leave a part of the way unobserved. */
@@ -36,6 +38,8 @@ record ArrivalConditions(
     found.add(
         Observation.counted(Alert.EVENTS_MISSING, "Missing events", events.missing())
             .delaying(null));
+    Observation listening = Observation.ofLoop(Alert.LISTENER_FAILING, listeners.failures());
+    found.add(listening);
     if (!client.isConfigured()) {
       return found;
     }
@@ -50,7 +54,9 @@ record ArrivalConditions(
     events
         .unpublishedFor(Flow.LATE_AFTER)
         .ifPresent(late -> found.add(of(Alert.OUTBOX_LATE, late)));
-    events.unreadFor(Flow.LATE_AFTER).ifPresent(late -> found.add(of(Alert.EVENTS_UNREAD, late)));
+    if (!listening.holds()) { // one incident for one cause
+      events.unreadFor(Flow.LATE_AFTER).ifPresent(late -> found.add(of(Alert.EVENTS_UNREAD, late)));
+    }
     return found;
   }
 

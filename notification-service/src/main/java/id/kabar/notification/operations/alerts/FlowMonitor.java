@@ -77,7 +77,7 @@ class FlowMonitor {
       return Flow.of(observed, arrival.areComplete(), sent.latestEmailsFailed(), clock.instant())
           .after(latest.flow());
     } catch (DataAccessException e) {
-      return Flow.unknown(clock.instant(), DatabaseErrors.describe(e)).after(latest.flow());
+      return Flow.unknown(clock.instant(), DatabaseErrors.explain(e)).after(latest.flow());
     }
   }
 

@@ -116,6 +116,8 @@ class Messages {
       case FALLBACK_ACTIVE -> "Customers' emails go through the fallback provider";
       case EMAILS_LATE,
           EVENTS_UNREAD,
+          SEND_LOOP_FAILING,
+          LISTENER_FAILING,
           EVENTS_MISSING,
           ORDER_SERVICE_UNAVAILABLE,
           SENDING_SUSPENDED,

@@ -1,6 +1,7 @@
 package id.kabar.notification.operations.alerts;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,11 @@ record Observation(Alert alert, boolean holds, String detail, String cause, @Nul
 
   static Observation counted(Alert alert, String label, long count) {
     return new Observation(alert, count > 0, label + ": " + count + ".");
+  }
+
+  static Observation ofLoop(Alert alert, List<String> failures) {
+    return new Observation(alert, !failures.isEmpty(), "Kabar keeps retrying.")
+        .delaying(null, String.join(" ", failures));
   }
 
   /** Notes that emails are delayed if the condition holds. */

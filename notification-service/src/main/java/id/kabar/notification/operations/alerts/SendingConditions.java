@@ -6,6 +6,7 @@ import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendLoopHealth;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
 import id.kabar.notification.sending.state.SuspensionReason;
@@ -23,7 +24,8 @@ record SendingConditions(
     Routes routes,
     Inbox inbox,
     FailedCalls failedCalls,
-    LedgerCheckpoints ledger) {
+    LedgerCheckpoints ledger,
+    SendLoopHealth loop) {
 
   /** Longer than greylisting lasts. */
   private static final Duration REFUSED_LATE_AFTER = Duration.ofMinutes(10);
@@ -41,6 +43,7 @@ record SendingConditions(
     List<Observation> found = new ArrayList<>(suspension(status, waiting));
     boolean unverified = ledger.state() == LedgerState.UNVERIFIED;
     found.add(new Observation(Alert.LEDGER_NOT_VERIFIED, unverified, waiting).delaying(null));
+    found.add(Observation.ofLoop(Alert.SEND_LOOP_FAILING, loop.failures()));
     if (found.stream().allMatch(each -> each.delay() == null)) { // one incident for one cause
       found.add(lateEmails(status.reason() != null, inARow));
     }

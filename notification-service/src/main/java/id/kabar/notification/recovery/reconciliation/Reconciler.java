@@ -88,13 +88,13 @@ class Reconciler {
       repeat(() -> recovery.recoverBatch(started));
       repeat(expected::prune);
       state.recordSuccess();
-    } catch (OrderServiceException | KafkaException e) {
-      barrier = null;
-      // For the other instances. A run calls Kafka only after it has read the feed.
-      state.recordFailure("Failed to reconcile events: " + causeOf(e), e instanceof KafkaException);
-      throw e;
     } catch (RuntimeException e) {
       barrier = null; // consumers without a database are stalled, not idle
+      boolean kafka = e instanceof KafkaException;
+      if (kafka || e instanceof OrderServiceException || DatabaseErrors.rejection(e).isPresent()) {
+        // For the other instances. A run calls Kafka only after it has read the feed.
+        state.recordFailure("Failed to reconcile events: " + causeOf(e), kafka);
+      }
       throw e;
     }
   }
@@ -179,8 +179,7 @@ class Reconciler {
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
         yield "Kafka request failed: " + requireNonNullElse(cause.getMessage(), cause.toString());
       }
-      case DataAccessException _, TransactionException _ ->
-          "database request failed: " + DatabaseErrors.describe(e);
+      case DataAccessException _, TransactionException _ -> DatabaseErrors.explain(e);
       default -> e.toString();
     };
   }

@@ -61,7 +61,7 @@ class ReconciliationDiagnostic implements Diagnostic {
       findings.add(
           Finding.warning(
               "Sending is suspended until the ledger is verified after a restart.",
-              "If this lasts more than a few seconds, check the connection to Kafka."));
+              "If this lasts more than a few seconds, fix the cause that `kabar reconcile` shows."));
     }
     return findings;
   }

@@ -32,7 +32,8 @@ record ProviderController(
     Inbox inbox,
     FailedCalls failedCalls,
     LedgerCheckpoints ledger,
-    OrderServiceClient orderService) {
+    OrderServiceClient orderService,
+    List<LoopHealth> loops) {
 
   /**
    * The sending state of all instances.
@@ -43,6 +44,7 @@ record ProviderController(
    * @param oldestMillis how long the oldest of them has waited
    * @param refused waiting emails that are retried after a shared refusal
    * @param orderServiceFailure why this instance's latest request to order-service failed
+   * @param failures why reconciliation, or this instance's listeners or send loop, keep failing
    */
   record ProviderStatus(
       String provider,
@@ -57,6 +59,7 @@ record ProviderController(
       long refused,
       @Nullable FallbackStatus fallback,
       @Nullable String orderServiceFailure,
+      List<String> failures,
       @JsonProperty("orders") List<ProviderCommand> commands) {}
 
   /** The fallback provider as this instance sees it. */
@@ -92,6 +95,7 @@ record ProviderController(
                         each.name(), routes.isFallbackActive(), routes.fallbackFailure()))
             .orElse(null),
         orderService.failure().orElse(null),
+        LoopHealth.failuresOf(loops),
         table.commands());
   }
 

@@ -5,6 +5,7 @@ import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
+import id.kabar.operators.diagnostics.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,8 @@ import org.springframework.stereotype.Component;
 
 /** Reports provider logins and the sending state to {@code kabar doctor}. */
 @Component
-record ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailSettings settings)
+record ProviderDiagnostic(
+    EmailProviders providers, SendingState sending, EmailSettings settings, List<LoopHealth> loops)
     implements Diagnostic {
 
   /** Below the 20 s of a whole diagnostic, whose timeout would name no setting. */
@@ -30,7 +32,11 @@ record ProviderDiagnostic(EmailProviders providers, SendingState sending, EmailS
     List<Finding> findings = new ArrayList<>();
     LoginCheck.runAll(providers, LOGIN_LIMIT).forEach(check -> findings.add(login(check)));
     providers.all().forEach(provider -> limitsForMessages(provider).ifPresent(findings::add));
-    findings.add(state(sending.refresh()));
+    Finding state = state(sending.refresh());
+    // Other checks report the loops' failures.
+    if (state.severity() != Severity.OK || LoopHealth.failuresOf(loops).isEmpty()) {
+      findings.add(state);
+    }
     if (settings.redirectTo() != null) {
       findings.add(
           Finding.warning(

@@ -24,7 +24,11 @@ class AlertTest {
           case DEAD_LETTERS_OPEN -> rule("notification", "DeadLettersOpen");
           case MANY_WRONG_ADDRESSES -> rule("notification", "ManyWrongAddresses");
           case BACKUP_OVERDUE -> rule("notification", "BackupOverdue");
-          case EMAILS_LATE, EVENTS_UNREAD, ORDER_SERVICE_UNAVAILABLE ->
+          case EMAILS_LATE,
+              EVENTS_UNREAD,
+              SEND_LOOP_FAILING,
+              LISTENER_FAILING,
+              ORDER_SERVICE_UNAVAILABLE ->
               rule("notification", "EmailsDelayed");
           case SENDING_SUSPENDED, FALLBACK_ACTIVE -> rule("notification", "ProviderNotCalled");
           case EMAILS_EXPIRED -> rule("notification", "EmailsExpired");

@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.PendingEmails;
+import id.kabar.notification.kafka.ListenerFailures;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -23,6 +24,7 @@ import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.state.ManualControl;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
+import id.kabar.notification.sending.state.SendLoopHealth;
 import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.sending.state.SendingState;
 import id.kabar.notification.sending.state.SendingStatus;
@@ -62,12 +64,14 @@ class FlowMonitorTest {
   private final OrderServiceClient client = mock();
   private final OrderService orders = mock();
   private final OrderDirectory directory = mock();
+  private final SendLoopHealth loop = mock();
+  private final ListenerFailures listeners = mock();
   private final Clock clock = mock();
   private final MeterRegistry meters = new SimpleMeterRegistry();
   private final SendingConditions ofSending =
-      new SendingConditions(sending, routes, inbox, failedCalls, ledger);
+      new SendingConditions(sending, routes, inbox, failedCalls, ledger, loop);
   private final ArrivalConditions ofArrival =
-      new ArrivalConditions(events, client, orders, directory, clock);
+      new ArrivalConditions(events, client, orders, directory, listeners, clock);
   private final Messages messages =
       new Messages(new AlertSettings(null, "http://localhost"), "", GivenSettings.email());
   private FlowMonitor monitor;
@@ -101,6 +105,8 @@ class FlowMonitorTest {
           unverified,         DELAYED,        LEDGER_NOT_VERIFIED,        0, false, WARNING
           missing,            DELAYED,        EVENTS_MISSING,             0, false, ERROR
           unread,             DELAYED,        EVENTS_UNREAD,             90, false, ERROR
+          send-loop overdue,  DELAYED,        SEND_LOOP_FAILING,          0, false, ERROR
+          listener unread,    DELAYED,        LISTENER_FAILING,           0, false, ERROR
           unpublished failing,DELAYED,        OUTBOX_LATE,               90, false, ERROR
           late-rows,          DELAYED,        SHOP_OUTBOX_LATE,          90, true,  WARNING
           no-grant,           DELAYED,        SHOP_OUTBOX_UNREADABLE,     0, true,  ERROR
@@ -260,6 +266,8 @@ class FlowMonitorTest {
           when(failedCalls.inARow(any())).thenReturn(Optional.of(new Overdue(2, EARLIER)));
       case "three-refused" ->
           when(failedCalls.inARow(any())).thenReturn(Optional.of(new Overdue(3, EARLIER)));
+      case "send-loop" -> when(loop.failures()).thenReturn(List.of("permission denied"));
+      case "listener" -> when(listeners.failures()).thenReturn(List.of("another assignor"));
       case "unverified" -> when(ledger.state()).thenReturn(LedgerState.UNVERIFIED);
       case "missing" -> when(events.missing()).thenReturn(2L);
       case "unread" -> when(events.unreadFor(Flow.LATE_AFTER)).thenReturn(Optional.of(LATE));

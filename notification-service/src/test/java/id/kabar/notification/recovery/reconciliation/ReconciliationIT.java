@@ -374,6 +374,40 @@ class ReconciliationIT extends SeveralInstances {
     eventually().until(() -> report().path("state").asString().equals("OK"));
   }
 
+  @Test
+  void namesTheErrorOfOrderServicesDatabase() {
+    feed.databaseError = "The orders database returned an error: permission denied";
+    try {
+      eventually().until(() -> report().path("problem").asString("").contains("HTTP 500"));
+
+      assertThat(operator.get("/provider").path("failures").toString())
+          .contains(feed.databaseError);
+      assertThat(operator.get("/diagnostics").toString())
+          .contains(feed.databaseError)
+          .doesNotContain("Kafka are running");
+    } finally {
+      feed.databaseError = null;
+    }
+    eventually().until(() -> operator.get("/provider").required("failures").isEmpty());
+  }
+
+  @Test
+  void everyInstanceNamesTheErrorOfItsOwnDatabase() {
+    jdbc.sql("revoke delete on expected_event from current_user").update();
+    try {
+      eventually()
+          .until(
+              () -> jdbc.sql("select problem from reconciliation").query(String.class).optional(),
+              problem -> problem.orElse("").contains("42501"));
+
+      assertThat(operator.get("/provider").path("failures").toString())
+          .contains("The notifications database", "permission denied for table expected_event");
+    } finally {
+      jdbc.sql("grant delete on expected_event to current_user").update();
+    }
+    eventually().until(() -> operator.get("/provider").required("failures").isEmpty());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

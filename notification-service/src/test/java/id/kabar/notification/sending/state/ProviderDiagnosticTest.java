@@ -47,6 +47,15 @@ class ProviderDiagnosticTest {
   }
 
   @Test
+  void sendingIsNotCalledActiveWhileALoopFails() {
+    SelectedProvider provider = provider("new", true, true, true);
+
+    assertThat(run(provider)).contains(Finding.ok("Sending is active"));
+    assertThat(run(SendingStatus.ACTIVE, () -> List.of("permission denied"), provider))
+        .doesNotContain(Finding.ok("Sending is active"));
+  }
+
+  @Test
   void pauseOfARestoreIsEndedByThatRestore() {
     String operator = "the restore of 2026-12-02T00:00:00Z";
     var paused =
@@ -63,7 +72,7 @@ class ProviderDiagnosticTest {
             "a reason",
             Duration.ZERO);
 
-    Finding finding = run(paused, provider("new", true, true, true)).getLast();
+    Finding finding = run(paused, List::of, provider("new", true, true, true)).getLast();
 
     assertThat(finding.message()).contains(operator);
     assertThat(finding.fix())
@@ -95,15 +104,15 @@ class ProviderDiagnosticTest {
   }
 
   private static List<Finding> run(SelectedProvider... all) {
-    return run(SendingStatus.ACTIVE, all);
+    return run(SendingStatus.ACTIVE, List::of, all);
   }
 
-  private static List<Finding> run(SendingStatus status, SelectedProvider... all) {
+  private static List<Finding> run(SendingStatus status, LoopHealth loop, SelectedProvider... all) {
     EmailProviders providers = mock();
     when(providers.primary()).thenReturn(all[0]);
     when(providers.all()).thenReturn(List.of(all));
     SendingState sending = mock();
     when(sending.refresh()).thenReturn(status);
-    return new ProviderDiagnostic(providers, sending, GivenSettings.email()).run();
+    return new ProviderDiagnostic(providers, sending, GivenSettings.email(), List.of(loop)).run();
   }
 }

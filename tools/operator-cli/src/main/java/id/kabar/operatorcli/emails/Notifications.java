@@ -103,6 +103,7 @@ public final class Notifications {
 
   static void print(JsonNode provider) {
     Terminal.info("%s", state(provider));
+    provider.path("failures").forEach(failure -> Terminal.info("%s", failure.asString()));
     if (provider.path("lastFailure").isString()
         && !state(provider).contains(text(provider, "lastFailure"))) {
       Terminal.info("Last failure: %s", text(provider, "lastFailure"));
@@ -132,7 +133,8 @@ public final class Notifications {
   public static String state(JsonNode provider) {
     if (provider.path("verifyingLedger").asBoolean(false)
         && !text(provider, "manual").equals("PAUSED")) {
-      return "Sending is suspended until the ledger is verified, which requires Kafka.";
+      return "Sending is suspended until the ledger is verified"
+          + (provider.path("failures").isEmpty() ? ", which requires Kafka." : ".");
     }
     boolean active = text(provider, "gate").equals("OPEN");
     String words =
@@ -148,9 +150,12 @@ public final class Notifications {
   }
 
   private static String active(JsonNode provider) {
-    return provider.path("orderServiceFailure").isString()
-        ? "The provider is available, but reconciliation and emails that need a customer lookup are blocked: {orderServiceFailure}"
-        : "Sending is active.";
+    if (provider.path("orderServiceFailure").isString()) {
+      return "The provider is available, but reconciliation and emails that need a customer lookup are blocked: {orderServiceFailure}";
+    }
+    return provider.path("failures").isEmpty()
+        ? "Sending is active."
+        : "Sending is not suspended, but these failures persist:";
   }
 
   private static String whyTheyWait(JsonNode provider) {
