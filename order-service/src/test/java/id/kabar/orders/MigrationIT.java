@@ -3,6 +3,7 @@ package id.kabar.orders;
 import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.customer.CustomerSql;
 import id.kabar.testservers.Database;
@@ -134,6 +135,35 @@ class MigrationIT {
       assertThat(runAsync(() -> migrate(database, "outbox_relay")))
           .succeedsWithin(Duration.ofMinutes(1));
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void replicaIdentityIsSetWhileTheLastReleaseBuildsAnIndexOnItsTable() throws SQLException {
+    Database database = TestPostgres.shared().freshDatabase("identity", "order_service");
+    flyway(database, "outbox_relay").target("350").load().migrate();
+    try (Connection older = database.connect();
+        Statement snapshot = older.createStatement()) {
+      // The build waits for this snapshot, as it would for the migration's own.
+      older.setAutoCommit(false);
+      older.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+      snapshot.execute("select");
+      var build = runAsync(() -> database.execute("create index concurrently on outbox_audit (at)"));
+      await()
+          .until(
+              () ->
+                  database
+                      .texts(
+                          "select phase from pg_stat_progress_create_index where datname = current_database()")
+                      .contains("waiting for old snapshots"));
+
+      assertThat(runAsync(() -> migrate(database, "outbox_relay"), Thread::startVirtualThread))
+          .succeedsWithin(Duration.ofSeconds(30));
+
+      assertThat(build).failsWithin(Duration.ofSeconds(30));
+    }
+    assertThat(database.texts("select relreplident from pg_class where relname = 'outbox_audit'"))
+        .containsExactly("f");
   }
 
   @Test

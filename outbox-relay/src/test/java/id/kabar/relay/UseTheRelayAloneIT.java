@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,16 +30,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 class UseTheRelayAloneIT {
 
   private static final Path DOCS = Path.of("../docs");
-  private static final Path MIGRATIONS =
-      Path.of("../order-service/src/main/resources/db/migration");
 
   private final String page = read(DOCS.resolve("guides/relay-alone.md"));
 
   @Test
   void schemaFileIsWhatTheMigrationsMake() {
     String migrations =
-        Stream.of("V1__outbox.sql", "V10__outbox_operations.sql")
-            .map(MIGRATIONS::resolve)
+        GivenOutbox.MIGRATIONS.stream()
             .map(UseTheRelayAloneIT::read)
             .reduce((one, other) -> one + "\n" + other)
             .orElseThrow()

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -27,8 +28,11 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 /** A database of its own with the outbox tables as order-service's migration makes them. */
 public final class GivenOutbox {
 
-  private static final Path MIGRATIONS =
-      Path.of("../order-service/src/main/resources/db/migration");
+  /** Those of order-service that docs/outbox-schema.sql repeats. */
+  public static final List<Path> MIGRATIONS =
+      Stream.of("V1__outbox.sql", "V10__outbox_operations.sql", "V360__outbox_replica_identities.sql")
+          .map(Path.of("../order-service/src/main/resources/db/migration")::resolve)
+          .toList();
 
   static {
     // Else a test waits a tenth of a second for what is there at once
@@ -81,11 +85,13 @@ public final class GivenOutbox {
   }
 
   public void migrate() {
+    migrate(MIGRATIONS);
+  }
+
+  void migrate(List<Path> migrations) {
     try {
-      for (String migration : List.of("V1__outbox.sql", "V10__outbox_operations.sql")) {
-        execute(
-            Files.readString(MIGRATIONS.resolve(migration))
-                .replace("${relay_role}", "outbox_relay"));
+      for (Path migration : migrations) {
+        execute(Files.readString(migration).replace("${relay_role}", "outbox_relay"));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.relay.Settings;
 import id.kabar.relay.monitoring.OutboxStatus;
 import id.kabar.relay.outbox.Outbox.Confirmed;
@@ -14,6 +15,7 @@ import id.kabar.relay.publish.GivenTopic;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +52,60 @@ class OutboxTablesIT {
     assertThat(relays)
         .allSatisfy(relay -> assertThat(relay).succeedsWithin(Duration.ofSeconds(30)));
     assertThat(partitions()).hasSize(8);
+  }
+
+  @Test
+  void eventsAreArchivedUnderAPublicationOfAllTables() throws SQLException {
+    given.owner().as(PostgresServer.SUPERUSER).execute("create publication p for all tables");
+
+    assertArchivesAnEvent(given);
+  }
+
+  @Test
+  void eventsAreArchivedInTheSchemaWithoutReplicaIdentities() throws SQLException {
+    GivenOutbox older = GivenOutbox.withoutTables();
+    older.migrate(GivenOutbox.MIGRATIONS.subList(0, 2));
+
+    assertArchivesAnEvent(older);
+  }
+
+  private static void assertArchivesAnEvent(GivenOutbox given) throws SQLException {
+    given.append("a");
+    try (Outbox outbox = given.session()) {
+      outbox.markPublished(confirmed(claim(outbox, 64, 500)), true);
+    }
+    assertThat(given.archived()).isEqualTo(1);
+  }
+
+  @Test
+  void partitionFromBeforeTheMigrationsCommitGetsItsReplicaIdentity() {
+    given.relay().execute("select outbox_archive_extend(1)");
+    String tomorrow = Collections.max(partitions());
+    given.execute("alter table " + tomorrow + " replica identity default");
+
+    given.relay().execute("select outbox_archive_extend(1)");
+
+    assertThat(given.texts("select relreplident from pg_class where relname = '" + tomorrow + "'"))
+        .containsExactly("f");
+  }
+
+  @Test
+  void bucketFollowsTheAggregateWhateverAWriterSets() {
+    String bucket = "select bucket from outbox_event";
+
+    given.execute(
+        """
+        insert into outbox_event (bucket, aggregate_type, aggregate_id, event_type, payload)
+        values (9, 'Order', '%s', 'OrderPaid', '{}')
+        """
+            .formatted(given.keyInBucket(5)));
+    assertThat(given.number(bucket)).isEqualTo(5);
+
+    given.execute("update outbox_event set bucket = 9");
+    assertThat(given.number(bucket)).isEqualTo(5);
+
+    given.execute("update outbox_event set aggregate_id = '" + given.keyInBucket(63) + "'");
+    assertThat(given.number(bucket)).isEqualTo(63);
   }
 
   @Test

@@ -2,6 +2,7 @@ package id.kabar.systemtests;
 
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import id.kabar.localstack.servers.Folders;
 import id.kabar.localstack.servers.Ports;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,14 +38,7 @@ class ReleasedDatabasesIT {
   @ParameterizedTest
   @MethodSource("archives")
   void migrationsKeepEveryRow(Path archive, @TempDir Path folder) throws IOException {
-    try (InputStream content = Files.newInputStream(archive)) {
-      Folders.unpack(content, folder);
-    }
-    var server =
-        new PostgresServer(
-            folder.resolve("rel/postgres"), Ports.free(), folder.resolve("postgres.log"));
-    server.diesWithThisJvm();
-    server.start();
+    PostgresServer server = start(archive, folder);
     try {
       assertKeepsRows(server.jdbcUrl("orders"), "order-service", "orders");
       assertKeepsRows(server.jdbcUrl("notifications"), "notification-service", "processed_event");
@@ -52,20 +47,87 @@ class ReleasedDatabasesIT {
     }
   }
 
-  private static void assertKeepsRows(String url, String service, String mainTable) {
-    String role = service.replace('-', '_');
-    var database = new Database(url, role, role);
-    Map<String, List<String>> before = rowsByTable(database);
-    assertThat(before.get(mainTable)).isNotEmpty();
+  @Test
+  void everyTableAcceptsUpdatesAndDeletesAfterAnUpgradeUnderAPublication(@TempDir Path folder)
+      throws IOException {
+    PostgresServer server = start(Path.of("src/test/resources/released/72706e0.tar.xz"), folder);
+    try {
+      Database orders = migrateUnderPublication(server.jdbcUrl("orders"), "order-service");
+      Database notifications =
+          migrateUnderPublication(server.jdbcUrl("notifications"), "notification-service");
+      assertThat(orders.as("outbox_relay").texts("select outbox_archive_extend(30)"))
+          .as("new partitions")
+          .doesNotContain("0");
 
+      assertSoftly(
+          softly -> {
+            for (Database database : List.of(orders, notifications)) {
+              for (String change : changesOfPublishedTables(database)) {
+                softly.assertThatCode(() -> database.execute(change)).doesNotThrowAnyException();
+              }
+            }
+          });
+    } finally {
+      server.stop();
+    }
+  }
+
+  private static Database migrateUnderPublication(String url, String service) {
+    Database database = asOwner(url, service);
+    database.as(PostgresServer.SUPERUSER).execute("create publication p for all tables");
+    migrate(database, service);
+    return database;
+  }
+
+  /** PostgreSQL checks a table's replica identity before it reads any row. */
+  private static List<String> changesOfPublishedTables(Database database) {
+    List<String> changes =
+        database.texts(
+            """
+            select unnest(array[
+              format('update %I.%I set %I = default where false', schemaname, tablename, attnames[1]),
+              format('delete from %I.%I where false', schemaname, tablename)])
+            from pg_publication_tables
+            where pubname = 'p'
+            """);
+    assertThat(changes).contains("delete from public.flyway_schema_history where false");
+    return changes;
+  }
+
+  private static PostgresServer start(Path archive, Path folder) throws IOException {
+    try (InputStream content = Files.newInputStream(archive)) {
+      Folders.unpack(content, folder);
+    }
+    var server =
+        new PostgresServer(
+            folder.resolve("rel/postgres"), Ports.free(), folder.resolve("postgres.log"));
+    server.diesWithThisJvm();
+    server.start();
+    return server;
+  }
+
+  private static Database asOwner(String url, String service) {
+    String role = service.replace('-', '_');
+    return new Database(url, role, role);
+  }
+
+  private static void migrate(Database database, String service) {
     Flyway.configure()
-        .dataSource(url, role, role)
+        .dataSource(database.jdbcUrl(), database.user(), database.password())
         .locations(
             "filesystem:" + Script.CHECKOUT.resolve(service, "src/main/resources/db/migration"))
         .failOnMissingLocations(true)
         .placeholders(Map.of("relay_role", "outbox_relay"))
         .load()
         .migrate();
+  }
+
+  private static void assertKeepsRows(String url, String service, String mainTable) {
+    Database database = asOwner(url, service);
+    Map<String, List<String>> before = rowsByTable(database);
+    assertThat(before.get(mainTable)).isNotEmpty();
+
+    migrate(database, service);
 
     assertThat(before.keySet())
         .allSatisfy(
