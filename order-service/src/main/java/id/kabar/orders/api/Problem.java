@@ -29,6 +29,7 @@ public enum Problem {
   PAYMENT_MISMATCH(HttpStatus.CONFLICT, "The payment does not match the order"),
   CUSTOMER_MISMATCH(HttpStatus.CONFLICT, "The order belongs to another customer"),
   CUSTOMER_ERASED(HttpStatus.CONFLICT, "The order's customer was erased"),
+  CUSTOMER_DATA_EXPIRED(HttpStatus.CONFLICT, "The customer's data has expired"),
   ADDRESS_IN_DOUBT(HttpStatus.CONFLICT, "A correction of the order's address has failed"),
   REFERENCE_REUSED(HttpStatus.CONFLICT, "The reference belongs to a different request"),
   EMAIL_KEY_REUSED(HttpStatus.CONFLICT, "The kind and key belong to a different email"),

@@ -11,9 +11,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     longer be sent or resent.
  */
 @ConfigurationProperties("orders.attachments")
-record AttachmentSettings(@DefaultValue("30d") Duration retention) {
+public record AttachmentSettings(@DefaultValue("30d") Duration retention) {
 
-  AttachmentSettings {
+  public AttachmentSettings {
     // A number without a unit means milliseconds, and would remove files before they are sent.
     if (retention.compareTo(Duration.ofHours(1)) < 0) {
       throw new IllegalArgumentException(

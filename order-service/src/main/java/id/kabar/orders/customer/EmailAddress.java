@@ -23,6 +23,9 @@ public record EmailAddress(@JsonValue String value) {
   /** Replaces the address of an erased customer. */
   public static final EmailAddress ERASED = new EmailAddress("erased@kabar.invalid");
 
+  /** Replaces an address whose retention has ended. */
+  public static final EmailAddress EXPIRED = new EmailAddress("expired@kabar.invalid");
+
   private static final int MAX_BYTES = 254;
   private static final int MAX_LOCAL_BYTES = 64;
   private static final String NOT_IN_LOCAL_PART = "@,;:<>()[]\\";

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What replaces a former address that was erased alone: a digest, by which reports still match, and
+ * What replaces an expired address, or a former one that was erased alone: a digest, by which reports still match, and
  * the ids that the address would have given to future events. It is stored as {@code
  * DIGEST.ID.ID@kabar.invalid}, the format of 0.4.0 and later.
  */

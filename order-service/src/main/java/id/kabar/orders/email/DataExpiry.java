@@ -34,7 +34,7 @@ class DataExpiry {
     this.clock = clock;
   }
 
-  @Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.MINUTES)
+  @Scheduled(initialDelay = 1, fixedDelay = 10, timeUnit = TimeUnit.MINUTES)
   void prune() {
     Instant before = clock.instant().minus(settings.retention());
     while (emails.expireData(before, BATCH) == BATCH) {}

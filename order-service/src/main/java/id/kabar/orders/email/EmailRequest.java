@@ -78,6 +78,7 @@ class EmailRequest implements Persistable<UUID> {
   private boolean secret;
   @Nullable Instant expiresAt;
   private boolean dataExpired;
+  private @Nullable Instant dataExpiredAt; // of its own recipient
   private boolean orderPaid; // not derived from times, because the clocks of instances differ
   private int sequence = 1;
   private @Nullable UUID previousEventId;
@@ -292,6 +293,7 @@ class EmailRequest implements Persistable<UUID> {
   /** Whether the request names an address that a correction has replaced. */
   boolean isRedirected(SendEmail request, @Nullable Order order) {
     return goesToCustomer()
+        && !requireNonNull(order).isExpired()
         && request.to() != null
         && !request.to().isSameMailbox(recipient(order));
   }
@@ -304,22 +306,30 @@ class EmailRequest implements Persistable<UUID> {
     return recipient(order).equals(EmailAddress.ERASED);
   }
 
+  /** When the data of its recipient expired; null if it has not. */
+  @Nullable Instant dataExpiredAt(@Nullable Order order) {
+    if (isErased(order)) {
+      return null;
+    }
+    return goesToCustomer() ? requireNonNull(order).expiryOfEventAt(createdAt) : dataExpiredAt;
+  }
+
   EmailRequested toEvent(@Nullable Order order) {
-    EmailAddress to = recipient(order).forMailServers();
+    Instant expiredAt = dataExpiredAt(order);
+    EmailAddress to = expiredAt == null ? recipient(order).forMailServers() : EmailAddress.EXPIRED;
     boolean otherRecipient = order != null && !order.isErased() && recipient != null;
     Addressee addressee;
     if (order == null) {
-      addressee = new Addressee.Standalone(to, locale, brand);
+      addressee = new Addressee.Standalone(to, locale, brand, expiredAt);
     } else {
-      OrderSnapshot snapshot =
-          isErased(order)
-              ? order.snapshot(orderPaid).withoutPersonalFields()
-              : order.snapshot(orderPaid);
+      OrderSnapshot whole = order.snapshot(orderPaid, createdAt);
+      OrderSnapshot snapshot = isErased(order) ? whole.withoutPersonalFields() : whole;
       addressee =
           snapshot.addressedTo(
               to,
               (locale != null || otherRecipient) ? locale : snapshot.customerLocale(),
-              brand(order));
+              brand(order),
+              expiredAt);
     }
     UUID paymentEventId =
         (order != null && orderPaid && order.hasReceipt()) ? order.paymentEventId() : null;

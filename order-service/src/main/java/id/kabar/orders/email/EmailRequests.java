@@ -64,7 +64,7 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
   @NativeQuery(EmailSql.ADD_SECRET_ROW)
   void addSecretRow(String rowKey, Instant expiresAt);
 
-  /** Returns 0 if the email has no recipient of its own, or was erased. */
+  /** Returns 0 if the email has no recipient of its own, was erased or has expired. */
   @Modifying
   @NativeQuery(EmailSql.REDIRECT)
   int redirect(UUID id, String address);

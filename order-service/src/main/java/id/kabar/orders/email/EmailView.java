@@ -49,7 +49,10 @@ record EmailView(
     @JsonInclude(Include.NON_NULL) @Nullable String reference,
     @Schema(description = "The customer whom an email to staff is about")
         @JsonInclude(Include.NON_NULL)
-        @Nullable String customerEmail) {
+        @Nullable String customerEmail,
+    @Schema(description = "Present if its recipient's personal data has expired")
+        @JsonInclude(Include.NON_NULL)
+        @Nullable Instant dataExpiredAt) {
 
   static EmailView of(
       EmailRequest email,
@@ -77,6 +80,7 @@ record EmailView(
         form == MessageForm.MIME ? true : null,
         email.isMarkedPrivate(),
         email.reference,
-        email.concerns);
+        email.concerns,
+        email.dataExpiredAt(order));
   }
 }

@@ -221,8 +221,11 @@ class RequestedEmails {
           "This email goes to its order's customer. Correct the order's address with POST /corrections.");
     }
     if (emails.redirect(email.id, to.value()) == 0) {
-      throw Problem.CUSTOMER_ERASED.exception(
-          "Email " + id + " was erased, so it cannot get another recipient.");
+      throw !email.goesToCustomer() && email.dataExpiredAt(null) != null
+          ? Problem.CUSTOMER_DATA_EXPIRED.exception(
+              "The data of email " + id + " has expired, so it cannot get another recipient.")
+          : Problem.CUSTOMER_ERASED.exception(
+              "Email " + id + " was erased, so it cannot get another recipient.");
     }
     return true;
   }

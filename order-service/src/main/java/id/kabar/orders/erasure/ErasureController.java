@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.Fields;
+import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import io.swagger.v3.oas.annotations.Operation;
@@ -34,10 +35,17 @@ class ErasureController {
 
     EmailAddress validAddress() {
       Fields fields = new Fields();
-      EmailAddress valid =
-          fields.read("address", requireNonNullElse(address, ""), EmailAddress::readStored);
+      EmailAddress valid = fields.read("address", requireNonNullElse(address, ""), Forget::read);
       fields.requireValid();
       return requireNonNull(valid);
+    }
+
+    private static EmailAddress read(String typed) {
+      EmailAddress address = EmailAddress.readStored(typed);
+      if (address.isSameMailbox(EmailAddress.EXPIRED)) {
+        throw new InvalidValue("is the placeholder of all expired orders; give the customer's own");
+      }
+      return address;
     }
   }
 

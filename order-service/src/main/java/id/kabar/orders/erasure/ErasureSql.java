@@ -196,39 +196,7 @@ final class ErasureSql {
       """;
 
   /**
-   * Order numbers, references and amounts stay: they keep repeated requests idempotent. Triggers
-   * erase the orders' requested emails and attachments.
-   */
-  static final String ORDERS =
-      """
-      with refunds as (
-        update refund
-        set reason = null, details = null
-        where order_id = any(:orders::uuid[])
-      ), shipments as (
-        update shipment
-        set carrier = null, tracking_number = null, tracking_url = null, details = null
-        where order_id = any(:orders::uuid[])
-      ), tracking_updates as (
-        update tracking_update
-        set carrier = null, tracking_number = null, tracking_url = null, details = null
-        where order_id = any(:orders::uuid[])
-      ), unwritten as (
-        delete from shop_change
-        where order_number in (select coalesce(order_number, id::text) from orders where id = any(:orders::uuid[]))
-      ), corrections as (
-        update address_correction
-        set reason = null, requested_by = case when requested_by like '%@%' then 'erased' else requested_by end
-        where order_id = any(:orders::uuid[])
-      )
-      update orders
-      set customer_email = 'erased@kabar.invalid', former_emails = null, customer_name = null,
-          items = null, adjustments = null, data = null, version = version + 1
-      where id = any(:orders::uuid[])
-      """;
-
-  /**
-   * Kind and key stay, for the same reason. The event is listed only for a standalone email,
+   * Kind and key stay, because they identify a repeated request. The event is listed only for a standalone email,
    * because notification-service erases the whole order of a listed event.
    */
   static final String EMAILS =

@@ -2,6 +2,7 @@ package id.kabar.orders.erasure;
 
 import static java.util.function.Predicate.not;
 
+import id.kabar.orders.customer.CustomerSql;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.customer.PersonalFields;
@@ -15,6 +16,7 @@ import id.kabar.support.database.SessionTimeouts;
 import id.kabar.support.database.TransactionHeartbeat;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -203,7 +205,11 @@ class Erasures implements ChangeType {
     int emails = count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
     int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
     UUID[] addresses = addressIds(found, request.salt());
-    statement(ErasureSql.ORDERS, found).update();
+    statement(CustomerSql.BLANK_ORDERS, found)
+        .param("placeholder", EmailAddress.ERASED.value())
+        .param("digests", new String[0])
+        .param("expiredAt", null, Types.TIMESTAMP_WITH_TIMEZONE)
+        .update();
     statement(ErasureSql.ATTACHMENTS_OF_EMAILS, found).query().singleRow();
     int responses = statement(ErasureSql.RESPONSES, found).update();
     int lateEvents = eraseWaitingEvents(found); // a replay may have put some back
@@ -241,7 +247,7 @@ class Erasures implements ChangeType {
         kept.count(),
         kept.ids(),
         found.isEmpty() && kept.count() == 0
-            ? "No order has this address, and no email was requested for it. Check its spelling; it may also have been erased before."
+            ? "No order has this address, and no email was requested for it. Check its spelling; it may also have been erased before, or have expired."
             : Erased.DONE,
         0,
         null);

@@ -9,7 +9,11 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of an order that all its events carry. */
+/**
+ * The fields of an order that all its events carry.
+ *
+ * @param dataExpiredAt set only in an event that is rebuilt after its personal data has expired
+ */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderSnapshot(
     UUID orderId,
@@ -21,7 +25,8 @@ public record OrderSnapshot(
     @Nullable CustomerName customerName,
     @Nullable String orderNumber,
     @Nullable String brand,
-    @JsonUnwrapped Receipt receipt)
+    @JsonUnwrapped Receipt receipt,
+    @Nullable Instant dataExpiredAt)
     implements Addressee {
 
   public OrderSnapshot withoutPersonalFields() {
@@ -35,11 +40,16 @@ public record OrderSnapshot(
         null,
         orderNumber,
         brand,
-        Receipt.EMPTY);
+        Receipt.EMPTY,
+        null);
+  }
+
+  public OrderSnapshot expired(Instant at) {
+    return withoutPersonalFields().addressedTo(EmailAddress.EXPIRED, customerLocale, brand, at);
   }
 
   public OrderSnapshot addressedTo(
-      EmailAddress recipient, @Nullable String locale, @Nullable String ownBrand) {
+      EmailAddress recipient, @Nullable String locale, @Nullable String ownBrand, @Nullable Instant expiredAt) {
     return new OrderSnapshot(
         orderId,
         recipient,
@@ -50,6 +60,7 @@ public record OrderSnapshot(
         customerName,
         orderNumber,
         ownBrand,
-        receipt);
+        receipt,
+        expiredAt);
   }
 }

@@ -13,10 +13,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     once the slot has passed it, although its outbox row remains.
  */
 @ConfigurationProperties("orders.feed")
-record FeedSettings(
+public record FeedSettings(
     @DefaultValue("45d") Duration retention, @DefaultValue("kabar_outbox") String replicationSlot) {
 
-  FeedSettings {
+  public FeedSettings {
     if (retention.toDays() < 1) {
       throw new IllegalArgumentException("orders.feed.retention must be at least 1d");
     }

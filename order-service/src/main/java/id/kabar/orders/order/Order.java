@@ -90,6 +90,7 @@ public class Order implements Persistable<UUID> {
   private @Nullable UUID paymentEventId;
   private @Nullable Long payLaterRevision; // the highest of the reports with payLater
   private @Nullable Long placedByRow;
+  private @Nullable Instant dataExpiredAt; // a correction does not clear it
   @Embedded private EventChain events = EventChain.EMPTY;
 
   @ElementCollection
@@ -104,7 +105,7 @@ public class Order implements Persistable<UUID> {
   public Order(UUID id, NewOrder request, Clock clock) {
     this.id = id;
     this.orderNumber = request.orderNumber();
-    this.recipient = new Recipient(request.customerEmail().value(), null);
+    this.recipient = new Recipient(request.customerEmail().value(), null, null);
     this.totalAmount = request.totalAmount();
     this.currency = request.currency();
     this.status = OrderStatus.PENDING;
@@ -284,7 +285,7 @@ public class Order implements Persistable<UUID> {
       changes()
           .add(ChangeType.REVISED, request.revision(), request.totalAmount(), now(clock), null);
       totalAmount = request.totalAmount();
-      receipt = isErased() ? Receipt.EMPTY : revised;
+      receipt = takesPersonalData() ? revised : Receipt.EMPTY;
     }
     changes().noteRevision(request.revision(), now(clock));
     if (!isErased()) {
@@ -293,7 +294,7 @@ public class Order implements Persistable<UUID> {
   }
 
   public boolean differsFrom(long total, Receipt other) {
-    return total != totalAmount || (!isErased() && !other.equals(receipt()));
+    return total != totalAmount || (takesPersonalData() && !other.equals(receipt()));
   }
 
   /** Refunds part of a paid order, up to what has not been refunded yet. */
@@ -309,7 +310,6 @@ public class Order implements Persistable<UUID> {
     refundedAmount += request.amount();
     UUID eventId = followUpEventId("refund", request.reference(), Long.toString(request.amount()));
     Instant now = now(clock);
-    // A second erasure could not find an erased order by its address, so it takes no personal data.
     return new OrderRefunded(
         eventId,
         snapshot(),
@@ -319,9 +319,9 @@ public class Order implements Persistable<UUID> {
         request.amount(),
         refundedAmount,
         totalToRefund() > totalAmount ? limit : null,
-        isErased() ? null : request.reason(),
+        takesPersonalData() ? request.reason() : null,
         request.refundedAt(),
-        isErased() ? null : request.details());
+        takesPersonalData() ? request.details() : null);
   }
 
   /** An item that was added and removed again leaves the limit raised, but not the total. */
@@ -345,7 +345,7 @@ public class Order implements Persistable<UUID> {
         snapshot(),
         now,
         advance(eventId, now),
-        isErased() ? parcel.withoutPersonalFields() : parcel);
+        takesPersonalData() ? parcel : parcel.withoutPersonalFields());
   }
 
   /** Announces the tracking details of a parcel that was shipped without any. */
@@ -369,7 +369,7 @@ public class Order implements Persistable<UUID> {
 
   public void addFormerAddress(EmailAddress address) {
     if (!hasHad(address)) {
-      recipient = recipient.correctedTo(address).correctedTo(recipient.current());
+      recipient = recipient.withFormer(address, identity().salt());
     }
   }
 
@@ -385,7 +385,7 @@ public class Order implements Persistable<UUID> {
   }
 
   public void restoreFirstAddress(ErasedAddress first) {
-    recipient = new Recipient(recipient.customerEmail(), List.of(first.stored()));
+    recipient = new Recipient(recipient.customerEmail(), List.of(first.stored()), null);
   }
 
   /** What an erasure leaves of the first address. */
@@ -458,7 +458,9 @@ public class Order implements Persistable<UUID> {
     if (status != OrderStatus.PENDING || isErased()) {
       return;
     }
-    receipt = updated(receipt(), request);
+    if (takesPersonalData()) {
+      receipt = updated(receipt(), request);
+    }
     takeNameLocaleAndBrand(request);
   }
 
@@ -471,7 +473,7 @@ public class Order implements Persistable<UUID> {
     if (brand == null) {
       brand = request.brand();
     }
-    if (request.customerName() != null) {
+    if (request.customerName() != null && takesPersonalData()) {
       customerName = request.customerName().value();
     }
     if (request.customerLocale() != null) {
@@ -518,16 +520,16 @@ public class Order implements Persistable<UUID> {
   public Optional<OrderEvent> ownEvent(UUID defaultPaymentId) {
     if (hasOrdinaryPayment()) {
       UUID eventId = requireNonNullElse(paymentEventId, defaultPaymentId);
+      Instant recordedAt = requireNonNull(paymentRecordedAt());
       return Optional.of(
-          new OrderPaid(
-              eventId, snapshot(), requireNonNull(paymentRecordedAt()), EventPosition.FIRST));
+          new OrderPaid(eventId, snapshot(true, recordedAt), recordedAt, EventPosition.FIRST));
     }
     UUID lastEventId = events.lastEventId();
     return status == OrderStatus.CANCELLED && !isPaidLater() && lastEventId != null
         ? Optional.of(
             new OrderCancelled(
                 lastEventId,
-                snapshot(),
+                snapshot(false, requireNonNull(events.lastEventAt())),
                 requireNonNull(events.lastEventAt()),
                 EventPosition.FIRST,
                 changes().cancellation().map(OrderChange::reportedAt).orElse(null)))
@@ -547,11 +549,28 @@ public class Order implements Persistable<UUID> {
 
   /** The order for an event of that time: without a payment that was recorded after it. */
   public OrderSnapshot snapshotAt(Instant time) {
-    return snapshot(wasPaidAt(time));
+    return snapshot(wasPaidAt(time), time);
   }
 
-  /** The order for an event after its payment, or for one before it. */
-  public OrderSnapshot snapshot(boolean withPayment) {
+  /** The order for a stored event of that time, after its payment or before it. */
+  public OrderSnapshot snapshot(boolean withPayment, Instant time) {
+    Instant expiredAt = expiryOfEventAt(time);
+    return expiredAt == null ? snapshot(withPayment) : snapshot(withPayment).expired(expiredAt);
+  }
+
+  /**
+   * When the data of an event of that time expired; null if it has not. An event that expired is at
+   * least a day older than the expiry, so half a day separates it from those after a correction,
+   * even if clocks differ.
+   */
+  public @Nullable Instant expiryOfEventAt(Instant time) {
+    return dataExpiredAt != null
+            && (isExpired() || time.isBefore(dataExpiredAt.minus(Duration.ofHours(12))))
+        ? dataExpiredAt
+        : null;
+  }
+
+  private OrderSnapshot snapshot(boolean withPayment) {
     return new OrderSnapshot(
         id,
         customerEmail().forMailServers(),
@@ -562,7 +581,8 @@ public class Order implements Persistable<UUID> {
         customerName == null ? null : new CustomerName(customerName),
         orderNumber,
         brand,
-        receipt());
+        receipt(),
+        isExpired() ? dataExpiredAt : null);
   }
 
   public @Nullable UUID paymentEventIdAt(Instant time) {
@@ -620,6 +640,16 @@ public class Order implements Persistable<UUID> {
 
   public boolean isErased() {
     return recipient.isErased();
+  }
+
+  /** Whether its personal data has expired, and no correction has given it an address since. */
+  public boolean isExpired() {
+    return recipient.isExpired();
+  }
+
+  /** An erasure finds an order by its address, so it would miss the data of one that has none. */
+  private boolean takesPersonalData() {
+    return !recipient.isErased() && !recipient.isExpired();
   }
 
   public @Nullable UUID confirmationEventId() {

@@ -35,10 +35,15 @@ public record OrderIdentity(
                     currency));
   }
 
-  /** What this order keeps of a former address. */
-  public ErasedAddress erase(EmailAddress former, UUID namespace) {
-    return ErasedAddress.of(
-        former, salt(), EVENTS.stream().map(event -> eventId(namespace, event, former)).toList());
+  /** What this order keeps of an address that it must no longer store. A digest stays as it is. */
+  public ErasedAddress erase(EmailAddress address, UUID namespace) {
+    return ErasedAddress.parse(address.value())
+        .orElseGet(
+            () ->
+                ErasedAddress.of(
+                    address,
+                    salt(),
+                    EVENTS.stream().map(event -> eventId(namespace, event, address)).toList()));
   }
 
   String salt() {

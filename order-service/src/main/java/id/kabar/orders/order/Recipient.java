@@ -7,9 +7,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The address of an order, and the addresses that it had before corrections, oldest first. */
+/**
+ * The address of an order, and the addresses that it had before corrections, oldest first.
+ *
+ * @param expiredEmails the digests of all of them, from an expiry until the next correction
+ */
 @Embeddable
-record Recipient(String customerEmail, @Nullable List<String> formerEmails) {
+record Recipient(
+    String customerEmail,
+    @Nullable List<String> formerEmails,
+    @Nullable List<String> expiredEmails) {
 
   EmailAddress current() {
     return new EmailAddress(customerEmail);
@@ -21,6 +28,10 @@ record Recipient(String customerEmail, @Nullable List<String> formerEmails) {
 
   boolean isErased() {
     return current().equals(EmailAddress.ERASED);
+  }
+
+  boolean isExpired() {
+    return expiredEmails != null;
   }
 
   /** An erased order matches every address, so that a repeated request stays harmless. */
@@ -41,12 +52,27 @@ record Recipient(String customerEmail, @Nullable List<String> formerEmails) {
   }
 
   Recipient correctedTo(EmailAddress address) {
-    return new Recipient(address.value(), all().map(EmailAddress::value).distinct().toList());
+    return new Recipient(address.value(), all().map(EmailAddress::value).distinct().toList(), null);
+  }
+
+  /** An expired order takes only the digest, because no erasure would find the address. */
+  Recipient withFormer(EmailAddress address, String salt) {
+    if (expiredEmails == null) {
+      return correctedTo(address).correctedTo(current());
+    }
+    ErasedAddress digest =
+        ErasedAddress.parse(address.value()).orElse(ErasedAddress.of(address, salt, List.of()));
+    return new Recipient(
+        customerEmail,
+        null,
+        Stream.concat(expiredEmails.stream(), Stream.of(digest.stored())).toList());
   }
 
   private Stream<EmailAddress> all() {
-    return Stream.concat(
-            Stream.ofNullable(formerEmails).flatMap(List::stream), Stream.of(customerEmail))
+    Stream<String> former = Stream.ofNullable(formerEmails).flatMap(List::stream);
+    return (expiredEmails == null
+            ? Stream.concat(former, Stream.of(customerEmail))
+            : expiredEmails.stream())
         .map(EmailAddress::new);
   }
 

@@ -53,6 +53,9 @@ public class RecoveryState {
   /** No server that was lost can have seen a later row. */
   private volatile Instant serverChangedAt = Instant.MAX;
 
+  /** The server that has all rows of the shop's table that it may have lost. */
+  private volatile String recoveredServer = "";
+
   RecoveryState(JdbcClient jdbc, Clock clock, @Value("${orders.shop-outbox.url:}") String table) {
     this.hasTable = !table.isEmpty();
     this.jdbc = jdbc;
@@ -79,6 +82,17 @@ public class RecoveryState {
 
   public void noteServerChange() {
     serverChangedAt = clock.instant();
+  }
+
+  public void noteRecovered(String server) {
+    recoveredServer = server;
+  }
+
+  /** Whether a restore or failover may have lost reports that can still be reported again. */
+  public boolean mayLackReports() {
+    return unchecked().isPresent()
+        || lacksChanges()
+        || (hasTable && !server().id().equals(recoveredServer));
   }
 
   /** Whether a row that was taken at this time can have been applied only on the running server. */

@@ -78,7 +78,7 @@ record CorrectionsFirst(
       payments.placeIfAbsent(order.toNewOrder(), own, null);
       named.add(order.customerEmail());
     }
-    lost.forEach(address -> corrections.addFormerAddress(requireNonNull(number), address));
+    lost.forEach(address -> corrections.addLostAddress(requireNonNull(number), address));
     applyWaiting(own, related, named);
     Recorded<?> result = useCase.get();
     if (result.created() && !(request instanceof CorrectAddress)) {

@@ -56,7 +56,8 @@ record SearchText(String text) {
   private static Optional<EmailAddress> addressIn(String text) {
     try {
       return Optional.of(EmailAddress.readStored(text))
-          .filter(address -> !address.isSameMailbox(EmailAddress.ERASED));
+          .filter(address -> !address.isSameMailbox(EmailAddress.ERASED))
+          .filter(address -> !address.isSameMailbox(EmailAddress.EXPIRED));
     } catch (InvalidValue notAnAddress) {
       return Optional.empty();
     }

@@ -67,7 +67,7 @@ class OrderPaidTest {
                 new CustomerName("山田 太郎"),
                 null,
                 null,
-                Receipt.EMPTY),
+                Receipt.EMPTY, null),
             Instant.EPOCH,
             EventPosition.FIRST);
 
@@ -113,7 +113,7 @@ class OrderPaidTest {
             null,
             null,
             null,
-            Receipt.EMPTY),
+            Receipt.EMPTY, null),
         paidAt,
         EventPosition.FIRST);
   }

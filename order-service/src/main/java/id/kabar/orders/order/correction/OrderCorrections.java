@@ -3,6 +3,7 @@ package id.kabar.orders.order.correction;
 import static java.util.Objects.requireNonNull;
 
 import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.OrderSelector;
@@ -168,9 +169,17 @@ public class OrderCorrections {
     return changed;
   }
 
-  /** Lets reports name this address, but sends no email to it. */
-  public void addFormerAddress(String number, EmailAddress address) {
-    orders.lock(new OrderSelector(null, number, null)).addFormerAddress(address);
+  /**
+   * Lets reports name the address of a lost correction before that is repeated. An expired order
+   * takes it as its address, or the lost rows that followed the correction would be rejected.
+   */
+  public void addLostAddress(String number, EmailAddress address) {
+    Order order = orders.lock(new OrderSelector(null, number, null));
+    if (order.isExpired() && ErasedAddress.parse(address.value()).isEmpty()) {
+      order.correctAddress(address);
+    } else {
+      order.addFormerAddress(address);
+    }
   }
 
   /** Whether a correction row was applied, or superseded by a later correction or an erasure. */

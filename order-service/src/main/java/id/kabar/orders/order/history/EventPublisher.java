@@ -2,6 +2,7 @@ package id.kabar.orders.order.history;
 
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.attachment.NewAttachments;
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.Event;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.outbox.Outbox;
@@ -44,6 +45,9 @@ public class EventPublisher {
 
   /** Publishes an event that the caller has stored, and stores its files. */
   public void append(Event event, Origin origin, @Nullable NewAttachments files) {
+    if (event.addressee().customerEmail().equals(EmailAddress.EXPIRED)) {
+      throw new CustomerDataExpired(event);
+    }
     outbox.append(
         recovery.withOrigin(
             attachments.store(event.toOutboxEvent(json, settings.addresses()), files), origin));

@@ -77,9 +77,7 @@ public class OrderFollowUps {
 
   private Recorded<ParcelEvent> repeated(
       Order order, ParcelReport earlier, Parcel parcel, Submission report) {
-    if (!order.isErased()) {
-      earlier.requireSameAs(parcel);
-    }
+    earlier.requireSameAs(parcel);
     return events.recorded(earlier.toEvent(order), false, earlier.eventId, report);
   }
 

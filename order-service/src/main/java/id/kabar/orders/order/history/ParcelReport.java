@@ -44,8 +44,14 @@ abstract class ParcelReport extends FollowUp {
     return new Parcel(reference, carrier, trackingNumber, trackingUrl, shippedAt, details);
   }
 
-  /** A repeated request may omit tracking fields. It may not change or add any. */
+  /**
+   * A repeated request may omit tracking fields. It may not change or add any, unless none is
+   * stored: they may have been removed, and a carrier alone is not worth the parcel's one update.
+   */
   void requireSameAs(Parcel repeated) {
+    if (carrier == null && !parcel().isTrackable()) {
+      return;
+    }
     requireSameReference(
         Stream.of(
                 compare("carrier", repeated.carrier(), carrier),

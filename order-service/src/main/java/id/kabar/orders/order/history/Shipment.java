@@ -14,6 +14,8 @@ import org.hibernate.annotations.Immutable;
 @Immutable
 class Shipment extends ParcelReport {
 
+  private boolean trackingRemoved; // by an erasure or an expiry
+
   protected Shipment() {}
 
   Shipment(OrderShipped event) {
@@ -26,7 +28,7 @@ class Shipment extends ParcelReport {
    */
   Optional<Parcel> withTrackingOf(Parcel later) {
     Parcel own = parcel();
-    if (own.isTrackable() || !later.isTrackable()) {
+    if (own.isTrackable() || trackingRemoved || !later.isTrackable()) {
       return Optional.empty();
     }
     if (own.carrier() != null) {
@@ -40,14 +42,6 @@ class Shipment extends ParcelReport {
             later.trackingUrl(),
             requireNonNullElse(own.shippedAt(), createdAt),
             own.details() == null ? later.details() : own.details()));
-  }
-
-  /** A carrier alone is no conflict, and is not worth the parcel's one update. */
-  @Override
-  void requireSameAs(Parcel repeated) {
-    if (parcel().isTrackable() || parcel().carrier() != null) {
-      super.requireSameAs(repeated);
-    }
   }
 
   @Override

@@ -12,6 +12,7 @@ import id.kabar.orders.order.OrderNotPending;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.RefundTooLarge;
 import id.kabar.orders.order.WrongOrderNumber;
+import id.kabar.orders.order.history.CustomerDataExpired;
 import id.kabar.orders.outbox.EventTooLarge;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,8 @@ class OrderProblems implements ProblemMapper {
       case OrderRejection it -> Optional.of(problemOf(it, String.valueOf(it.getMessage())));
       case EventTooLarge it ->
           Optional.of(Problem.EVENT_TOO_LARGE.detail(String.valueOf(it.getMessage())));
+      case CustomerDataExpired it ->
+          Optional.of(Problem.CUSTOMER_DATA_EXPIRED.detail(String.valueOf(it.getMessage())));
       default -> Optional.empty();
     };
   }

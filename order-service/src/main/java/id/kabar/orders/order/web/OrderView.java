@@ -43,6 +43,9 @@ record OrderView(
     @Schema(description = "The highest that the shop has reported") @Nullable Long revision,
     @Schema(description = "Also set for a PAID order that was cancelled")
         @Nullable Instant cancelledAt,
+    @Schema(description = "Present while the personal data is expired")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Instant dataExpiredAt,
     @Schema(description = "The fields of the request that were repaired or dropped; absent if none")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable List<InvalidField> warnings) {
@@ -78,6 +81,7 @@ record OrderView(
         order.isPaidLater(),
         order.changes().revision(),
         order.changes().cancelledAt(),
+        details.dataExpiredAt(),
         warnings);
   }
 }

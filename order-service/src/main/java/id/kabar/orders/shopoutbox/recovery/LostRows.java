@@ -204,6 +204,7 @@ public class LostRows {
       }
       keepDisputes(shop);
       recovering = false;
+      state.noteRecovered(comparedServer);
     }
   }
 
