@@ -2,12 +2,13 @@
 set local lock_timeout = '100ms';
 do $$
 begin
-	-- An index build holds a lock on its table and waits for this transaction, so the loop would never end.
-	if not pg_try_advisory_xact_lock(hashtext('pending_index')) then
-		raise exception 'Another order-service is still building an index. Start this one again when the view pending_index is empty.';
-	end if;
 	loop
 		begin
+			-- A concurrent index build would wait for this transaction forever, and keep its lock. order-service starts it again.
+			perform pg_stat_clear_snapshot();
+			perform pg_cancel_backend(pid) from pg_stat_progress_create_index
+			where datname = current_database() and relid in ('orders'::regclass, 'email_request'::regclass)
+				and command = 'CREATE INDEX CONCURRENTLY';
 			lock table orders, email_request, shipment in access exclusive mode;
 			exit;
 		exception when lock_not_available then
