@@ -23,8 +23,8 @@
 
 -- === Publishing and sending ==========================================================================================
 -- An email waits in the inbox. An instance claims it in the ledger, calls the provider, and records the result there.
--- The statements that call these functions are .sql files in src/main/resources. Some functions return a table of one
--- row, because the planner does not inline a scalar function that has subqueries.
+-- The .sql files that the comments name are in src/main/resources. Some functions return a table of one row,
+-- because the planner does not inline a scalar function that has subqueries.
 
 -- The queue: unsent emails with their payloads and due times. While an email is claimed, due_at is the end of its
 -- claim. reported means that the email is the replay of a dead letter.

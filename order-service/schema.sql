@@ -6,8 +6,8 @@
 
 
 -- === The triggers of a payment =======================================================================================
--- A payment is one transaction. It inserts or updates a row of orders, and inserts its event into outbox_event. Exactly
--- one trigger fires on every payment:
+-- A payment is one transaction. It inserts or updates a row of orders, and inserts its event into outbox_event.
+-- Every payment fires:
 --   * order_event_appended on outbox_event (event_feed_add) adds the event to the feed, so that notification-service
 --     can detect an event that never reaches it.
 -- A relay then publishes the event and moves it to outbox_archive, which ordinarily fires nothing. The other triggers
@@ -20,6 +20,7 @@
 --     which record the correction and list it for notification-service.
 --   * If the payment creates a lost order of an erased customer again, order_placed_erased (list_erased_order) adds it
 --     to erased_order, so that its emails stay unsent. That table's triggers then fire as for any erasure.
+-- The other trigger on orders, order_erased, fires only in an erasure.
 -- notification-service/schema.sql continues with the payment's email.
 
 

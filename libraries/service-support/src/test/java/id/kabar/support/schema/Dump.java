@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class Dump {
 
   private static final Pattern QUALIFIED_NAME = Pattern.compile("\\bpublic\\.\"?(\\w+)");
-  private static final Pattern TRIGGER = Pattern.compile("CREATE (CONSTRAINT )?TRIGGER ");
+  private static final Pattern TRIGGER = Pattern.compile("^CREATE (?:CONSTRAINT )?TRIGGER (\\w+)");
 
   private final Map<ObjectName, List<String>> objects = new LinkedHashMap<>();
 
@@ -66,6 +66,13 @@ final class Dump {
   /** A table's constraints, indexes and other settings, and then its triggers. */
   List<String> partsOf(ObjectName name) {
     return objects.get(name).stream().skip(1).toList();
+  }
+
+  List<String> triggersOn(ObjectName table) {
+    return partsOf(table).stream()
+        .flatMap(part -> TRIGGER.matcher(part).results())
+        .map(trigger -> trigger.group(1))
+        .toList();
   }
 
   /** The names of the tables whose triggers execute this function. */

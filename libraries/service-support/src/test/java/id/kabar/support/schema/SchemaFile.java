@@ -5,6 +5,7 @@ import id.kabar.support.schema.Outline.Job;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -23,6 +24,10 @@ record SchemaFile(String text, List<String> omissions) {
       -- ./mvnw verify -pl :service-support -am -Dit.test=SchemaFilesIT -Dfailsafe.failIfNoSpecifiedTests=false -Dkabar.regenerate=true
       """;
 
+  /** The file's first section tells which of their triggers a payment fires. */
+  private static final Set<String> TABLES_OF_A_PAYMENT =
+      Set.of("orders", "outbox_event", "inbox", "processed_event");
+
   /**
    * @param outline has exactly the dump's objects
    * @param texts are shown instead of the dump's definitions
@@ -35,7 +40,7 @@ record SchemaFile(String text, List<String> omissions) {
       for (Entry entry : job.entries()) {
         ObjectName name = entry.name();
         text.append('\n').append(entry.comment());
-        for (String omission : omissionsOf(entry, job, dump)) {
+        for (String omission : omissionsOf(entry, job, outline.jobs().getFirst(), dump)) {
           omissions.add((text.toString().lines().count() + 1) + ": The " + name + " " + omission);
         }
         text.append(texts.getOrDefault(name, DumpFormat.readable(dump.definitionOf(name))));
@@ -46,7 +51,7 @@ record SchemaFile(String text, List<String> omissions) {
     return new SchemaFile(text.toString(), omissions);
   }
 
-  private static List<String> omissionsOf(Entry entry, Job job, Dump dump) {
+  private static List<String> omissionsOf(Entry entry, Job job, Job first, Dump dump) {
     List<String> omissions = new ArrayList<>();
     if (job.title().equals(Outline.NO_JOB)) {
       omissions.add("has no job. Move it with its comment under one of the headings.");
@@ -55,11 +60,23 @@ record SchemaFile(String text, List<String> omissions) {
       omissions.add("has no comment. Write one directly above this line.");
     }
     for (String table : dump.tablesThatTrigger(entry.name())) {
-      if (!Pattern.compile("\\b" + table + "\\b").matcher(entry.comment()).find()) {
+      if (!names(entry.comment(), table)) {
         omissions.add(
             "has a trigger on " + table + ". Name that table in its comment, and say why it fires.");
       }
     }
+    if (TABLES_OF_A_PAYMENT.contains(entry.name().name())) {
+      for (String trigger : dump.triggersOn(entry.name())) {
+        if (!names(first.introduction(), trigger)) {
+          omissions.add(
+              "has the trigger " + trigger + ". Say in the first section whether a payment fires it.");
+        }
+      }
+    }
     return omissions;
+  }
+
+  private static boolean names(String comment, String name) {
+    return Pattern.compile("\\b" + name + "\\b").matcher(comment).find();
   }
 }

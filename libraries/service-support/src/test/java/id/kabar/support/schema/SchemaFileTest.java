@@ -113,15 +113,17 @@ class SchemaFileTest {
   }
 
   @Test
-  void requiresTheTableOfEachTriggerInTheCommentOfItsFunction() {
-    String dump = DUMP + "CREATE TRIGGER t AFTER INSERT ON public.inbox EXECUTE FUNCTION public.add();";
+  void requiresATriggerInTheCommentOfItsFunctionAndInTheFirstSection() {
+    String dump =
+        DUMP + "CREATE TRIGGER fill AFTER INSERT ON public.inbox EXECUTE FUNCTION public.add();";
+    String explained =
+        FILE.replace("Adds an email", "Trigger on inbox").replace("is sent", "fires fill");
 
     assertThat(regenerate(FILE, dump).omissions())
-        .singleElement()
-        .asString()
-        .contains("The function add has a trigger on inbox");
-    assertThat(regenerate(FILE.replace("Adds an email", "Follows inbox"), dump).omissions())
-        .isEmpty();
+        .satisfiesExactly(
+            first -> assertThat(first).contains("The table inbox has the trigger fill"),
+            second -> assertThat(second).contains("The function add has a trigger on inbox"));
+    assertThat(regenerate(explained, dump).omissions()).isEmpty();
   }
 
   @ParameterizedTest
