@@ -8,6 +8,8 @@
 -- === The triggers of a payment =======================================================================================
 -- A payment is one transaction. It inserts or updates a row of orders, and inserts its event into outbox_event.
 -- Every payment fires:
+--   * assign_bucket on outbox_event (outbox_assign_bucket) hashes the order's id into one of 64 buckets. A relay locks a
+--     whole bucket, which keeps an order's events in sequence.
 --   * order_event_appended on outbox_event (event_feed_add) adds the event to the feed, so that notification-service
 --     can detect an event that never reaches it.
 -- A relay then publishes the event and moves it to outbox_archive, which ordinarily fires nothing. The other triggers
@@ -28,7 +30,8 @@
 -- A report is a shop's request, or a row of the shop's outbox, which is the table kabar_outbox in the shop's own
 -- database. A row_key identifies such a row as ID@CREATED_MS: its id and its creation time in epoch milliseconds.
 
--- Each order with its customer, amounts and status.
+-- Each order with its customer, amounts and status. An expired order has the address expired@kabar.invalid, and the
+-- digests of its addresses in expired_emails. A correction moves those to former_emails, and leaves data_expired_at.
 CREATE TABLE orders (
     id uuid NOT NULL,
     version integer NOT NULL,
@@ -61,6 +64,8 @@ CREATE TABLE orders (
     brand text,
     pay_later_revision bigint,
     placed_by_row bigint,
+    expired_emails text[],
+    data_expired_at timestamptz,
     CONSTRAINT orders_currency_check CHECK ((currency ~ '^[A-Z]{3}$')),
     CONSTRAINT orders_customer_email_check
         CHECK (((octet_length(customer_email) >= 3) AND (octet_length(customer_email) <= 254))),
@@ -84,6 +89,8 @@ CREATE INDEX orders_of_customer ON orders (lower(customer_email), id);
 CREATE INDEX orders_with_former_emails ON orders (id) WHERE (former_emails IS NOT NULL);
 CREATE INDEX orders_with_international_address ON orders (id)
     WHERE ((customer_email || lower(customer_email)) ~ '[^ -~]');
+CREATE INDEX orders_with_personal_data ON orders (created_at, id)
+    WHERE (customer_email <> ALL (ARRAY['erased@kabar.invalid', 'expired@kabar.invalid']));
 CREATE STATISTICS orders_international_address ON (customer_email || lower(customer_email)) FROM orders;
 CREATE CONSTRAINT TRIGGER order_erased AFTER UPDATE OF customer_email ON orders DEFERRABLE INITIALLY DEFERRED
     FOR EACH ROW WHEN (((new.customer_email = 'erased@kabar.invalid') AND (old.customer_email <> new.customer_email)))
@@ -162,7 +169,7 @@ ALTER TABLE refund ADD CONSTRAINT refund_pkey PRIMARY KEY (event_id);
 CREATE INDEX refund_by_mention ON refund USING gin (name_endings(reason)) WITH (fastupdate=off) WHERE (reason ~~ '%@%');
 ALTER TABLE refund ADD CONSTRAINT refund_order_id_fkey FOREIGN KEY (order_id) REFERENCES orders(id) ON DELETE CASCADE;
 
--- The shipments of an order.
+-- The shipments of an order. tracking_removed means that an erasure or an expiry has removed its tracking number or URL.
 CREATE TABLE shipment (
     event_id uuid NOT NULL,
     order_id uuid NOT NULL,
@@ -175,7 +182,8 @@ CREATE TABLE shipment (
     tracking_number text,
     tracking_url text,
     shipped_at timestamptz,
-    details json
+    details json,
+    tracking_removed boolean DEFAULT false NOT NULL
 );
 ALTER TABLE shipment ADD CONSTRAINT shipment_once_per_reference UNIQUE (order_id, reference);
 ALTER TABLE shipment ADD CONSTRAINT shipment_pkey PRIMARY KEY (event_id);
@@ -230,6 +238,7 @@ CREATE TABLE email_request (
     reference text COLLATE "C",
     concerns text,
     cc_or_bcc boolean DEFAULT false NOT NULL,
+    data_expired_at timestamptz,
     CONSTRAINT email_request_has_recipient CHECK (((order_id IS NOT NULL) OR (recipient IS NOT NULL)))
 );
 ALTER TABLE email_request ADD CONSTRAINT email_request_event_id_key UNIQUE (event_id);
@@ -252,6 +261,8 @@ CREATE INDEX email_request_with_international_address ON email_request (id)
     WHERE ((recipient || lower(recipient)) ~ '[^ -~]');
 CREATE INDEX email_request_with_international_concerned ON email_request (id)
     WHERE ((concerns || lower(concerns)) ~ '[^ -~]');
+CREATE INDEX email_request_with_personal_data ON email_request (created_at, id)
+    WHERE (recipient <> ALL (ARRAY['erased@kabar.invalid', 'expired@kabar.invalid']));
 CREATE INDEX email_request_with_secret ON email_request (expires_at) WHERE (secret_data IS NOT NULL);
 CREATE INDEX email_request_with_secret_message ON email_request (expires_at) WHERE (secret AND message);
 CREATE STATISTICS email_request_international_address ON (recipient || lower(recipient)) FROM email_request;
@@ -300,13 +311,12 @@ CREATE INDEX attachment_by_aggregate ON attachment (aggregate_id);
 
 -- The outbox: events that are committed and not yet published. An aggregate is an order or a standalone email, and its
 -- events are published by position. attempts counts Kafka's rejections of this event, and a parked event waits for an
--- operator. The triggers of this table execute event_feed_add, event_feed_discard and outbox_release.
+-- operator. Its triggers execute outbox_assign_bucket, event_feed_add, event_feed_discard and outbox_release.
 CREATE TABLE outbox_event (
     tx xid8 DEFAULT pg_current_xact_id() NOT NULL,
     "position" bigint NOT NULL,
     id uuid DEFAULT gen_random_uuid() NOT NULL,
-    bucket smallint
-        GENERATED ALWAYS AS (((hashtextextended(aggregate_id, (0)::bigint) & (63)::bigint))::smallint) STORED NOT NULL,
+    bucket smallint NOT NULL,
     aggregate_type text NOT NULL,
     aggregate_id text NOT NULL,
     event_type text NOT NULL,
@@ -331,6 +341,8 @@ ALTER TABLE outbox_event ADD CONSTRAINT outbox_event_pkey PRIMARY KEY (bucket, "
 CREATE INDEX outbox_event_refused ON outbox_event (bucket, aggregate_id, "position") WHERE (attempts > 0);
 CREATE INDEX outbox_event_retried ON outbox_event (((bucket + 0)), due_at)
     WHERE ((due_at IS NOT NULL) AND (parked_at IS NULL));
+CREATE TRIGGER assign_bucket BEFORE INSERT OR UPDATE OF aggregate_id, bucket ON outbox_event FOR EACH ROW
+    EXECUTE FUNCTION outbox_assign_bucket();
 CREATE TRIGGER order_event_appended AFTER INSERT ON outbox_event FOR EACH ROW EXECUTE FUNCTION event_feed_add();
 CREATE TRIGGER order_event_discarded AFTER DELETE ON outbox_event FOR EACH ROW
     WHEN (((old.parked_at IS NOT NULL) AND (old.replayed_at IS NULL))) EXECUTE FUNCTION event_feed_discard();
@@ -339,6 +351,14 @@ CREATE TRIGGER refused_event_goes_on AFTER UPDATE OF attempts, parked_at ON outb
     EXECUTE FUNCTION outbox_release();
 CREATE TRIGGER refused_event_leaves AFTER DELETE ON outbox_event FOR EACH ROW WHEN ((old.attempts > 0))
     EXECUTE FUNCTION outbox_release();
+
+-- Gives each new row of outbox_event the bucket of its aggregate. A generated column would make the primary key unusable
+-- as a replica identity. It runs for every event, so it has no "set search_path", and its names are schema-qualified.
+create function outbox_assign_bucket() returns trigger language plpgsql as $$
+begin
+	new.bucket := pg_catalog.hashtextextended(new.aggregate_id, 0) operator(pg_catalog.&) 63;
+	return new;
+end $$;
 
 -- 64 rows, into which the aggregates are hashed. A relay locks one to publish that bucket's events.
 CREATE TABLE outbox_bucket (
@@ -377,6 +397,7 @@ CREATE TABLE outbox_archive (
     replayed_at timestamptz
 )
 PARTITION BY RANGE (published_at);
+ALTER TABLE outbox_archive REPLICA IDENTITY FULL;
 
 -- Creates the archive's partitions for today and this many further days, and returns how many are new. It skips a day
 -- that already has rows in the default partition. The lock timeout is short, because publishing waits behind it.
@@ -390,7 +411,7 @@ begin
 	if days not between 0 and 366 then
 		raise exception 'days must be between 0 and 366, not %', days;
 	end if;
-	perform pg_advisory_xact_lock(hashtext('outbox_archive')); -- several relays may do this duty at once
+	perform pg_advisory_xact_lock(hashtext('outbox_archive')); -- several relays may call this concurrently
 	for ahead in 0 .. days loop
 		day := current_date + ahead;
 		name := 'outbox_archive_' || to_char(day, 'YYYYMMDD');
@@ -399,6 +420,10 @@ begin
 			execute format('create table public.%I partition of public.outbox_archive for values from (%L) to (%L)',
 				name, day::timestamptz, (day + 1)::timestamptz);
 			created := created + 1;
+		end if;
+		-- Partitions inherit no replica identity. This also covers one that the earlier definition created during the migration.
+		if (select relreplident = 'd' from pg_class where oid = to_regclass('public.' || name)) then
+			execute format('alter table public.%I replica identity full', name);
 		end if;
 	end loop;
 	return created;
@@ -571,6 +596,7 @@ CREATE TABLE outbox_audit (
     count integer NOT NULL,
     reason text
 );
+ALTER TABLE outbox_audit REPLICA IDENTITY FULL;
 CREATE INDEX outbox_audit_by_mention ON outbox_audit USING gin (name_endings(reason)) WITH (fastupdate=off);
 
 
@@ -945,6 +971,19 @@ CREATE TABLE secret_row (
 );
 ALTER TABLE secret_row ADD CONSTRAINT secret_row_pkey PRIMARY KEY (row_key);
 
+-- The orders that have personal data, with the time of Kabar's latest record about each. paid_at is the shop's time if
+-- payment_recorded_at is set.
+create view expiring_order as
+select id, created_at, greatest(
+	created_at,
+	coalesce(payment_recorded_at, paid_at),
+	last_event_at,
+	(select max(recorded_at) from order_change where order_id = o.id),
+	(select max(corrected_at) from address_correction where order_id = o.id),
+	(select greatest(confirmed_at, recovered_at) from address_confirmation where order_id = o.id)) as latest_record_at
+from orders o
+where customer_email not in ('erased@kabar.invalid', 'expired@kabar.invalid');
+
 
 -- === Searches by address =============================================================================================
 -- These functions let a search or an erasure use an index. They only narrow the rows; the caller's condition decides.
@@ -1007,7 +1046,11 @@ from (values
 	('address_correction_by_mention', 'address_correction',
 		'using gin (name_endings(reason), name_endings(requested_by)) with (fastupdate = off)'),
 	('outbox_audit_by_mention', 'outbox_audit', 'using gin (name_endings(reason)) with (fastupdate = off)'),
-	('outbox_replay_by_mention', 'outbox_replay', 'using gin (name_endings(reason)) with (fastupdate = off)')
+	('outbox_replay_by_mention', 'outbox_replay', 'using gin (name_endings(reason)) with (fastupdate = off)'),
+	('orders_with_personal_data', 'orders',
+		$$(created_at, id) where customer_email not in ('erased@kabar.invalid', 'expired@kabar.invalid')$$),
+	('email_request_with_personal_data', 'email_request',
+		$$(created_at, id) where recipient not in ('erased@kabar.invalid', 'expired@kabar.invalid')$$)
 ) as wanted (name, relation, content)
 where not exists (select from pg_index where indexrelid = to_regclass(name) and indisvalid);
 
@@ -1045,6 +1088,7 @@ CREATE TABLE event_feed_intake (
     event_type text NOT NULL
 )
 WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='2000');
+ALTER TABLE event_feed_intake REPLICA IDENTITY FULL;
 CREATE INDEX event_feed_intake_in_order ON event_feed_intake (outbox_position);
 
 -- Trigger order_event_appended on outbox_event, so it runs in every payment. Copies each event of an order or a
