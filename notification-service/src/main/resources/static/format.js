@@ -41,6 +41,14 @@ const dateTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeS
 /** @param {string} at */
 export const formatTime = at => dateTime.format(new Date(at));
 
+const day = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium' });
+
+/**
+ * @param {string} at
+ * @param {boolean} isCustomer
+ */
+export const dataExpired = (at, isCustomer) => `The ${isCustomer ? 'customer' : 'recipient'}’s data expired on ${day.format(new Date(at))}`;
+
 /** What to search the provider's log for. @param {{messageId?: string | null, rowAt?: string | null}} email */
 export const logClues = ({ messageId, rowAt }) => [
   messageId && `Search the mail log for Message-ID ${messageId} together with the recipient, because all recipients of a message share it`,

@@ -1,6 +1,6 @@
 // One email of an order: one sentence, one primary action and its history.
 import { button, element, link } from '../dom.js';
-import { logClues, shortTime } from '../format.js';
+import { dataExpired, logClues, shortTime } from '../format.js';
 import { isSupport } from '../session.js';
 import { confirmArrived, correctAddress, discard, markHandled, preview, sendAgain } from './actions.js';
 import { plainHistory, technicalDetails } from './history.js';
@@ -31,7 +31,7 @@ function buttons(order, email) {
   const actions = email.actions.flatMap(action => action === 'CORRECT_ADDRESS' && !addressAtFault ? SEND_TO_ADDRESS : ACTIONS[action] ?? []);
   // An email that is fine invites no action, only the provider's log can decide an unknown outcome, and Handled is final.
   const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && actions[0] !== ACTIONS.MARK_HANDLED && actions[0];
-  if (email.state !== 'ERASED' && !email.copyOf && !email.secret && !email.private) actions.push({ name: 'preview', label: 'Preview', run: preview });
+  if (email.state !== 'ERASED' && !email.dataExpiredAt && !email.copyOf && !email.secret && !email.private) actions.push({ name: 'preview', label: 'Preview', run: preview });
   if (email.state === 'WAITING') actions.push({ name: 'discard', label: 'Discard', run: discard, permission: 'may-operate' });
   return actions.map(action => {
     const { name, label, run, permission = 'may-assist' } = action;
@@ -59,6 +59,7 @@ export function emailCard(order, email) {
   const card = element('li', 'card email',
       element('div', 'title', element('h2', '', title), badge(email)),
       element('p', 'summary', email.summary, ...email.until ? [' Waiting until ', shortTime(email.until), '.'] : [],
+          email.dataExpiredAt ? ` ${dataExpired(email.dataExpiredAt, !order.key && !email.otherRecipient)}.` : '',
           ...email.replacedBy ? [' ', link('See the new email', orderUrl(order.orderId, email.replacedBy), 'successor')] : []),
       element('p', 'soft facts', facts),
       element('div', 'buttons', ...buttons(order, email)),

@@ -1,5 +1,6 @@
 // One order, or one standalone email, with its emails.
 import { byId, messageOf } from '../dom.js';
+import { dataExpired } from '../format.js';
 import { isSupport } from '../session.js';
 import { correctAddress, reveal } from './actions.js';
 import { emailCard } from './email.js';
@@ -52,16 +53,17 @@ function keepingPlace(render) {
 function render(order) {
   const ownSteps = order.steps.filter(step => !step.email || !order.emails.some(email => email.id === step.email));
   const erased = isErased(order.customer);
+  const customer = order.dataExpiredAt ? dataExpired(order.dataExpiredAt, !order.key) : order.customer;
   byId('order-title').textContent = titleOf(order);
   document.title = `${order.key && order.emails[0]?.message ? 'Message' : titleOf(order)} · Kabar`; // no erasure reaches a subject in the browser's history
-  byId('order-summary').textContent = [erased ? 'Address erased' : order.customer, amountOf(order),
+  byId('order-summary').textContent = [erased ? 'Address erased' : customer, amountOf(order),
     order.reference && `Reference: ${order.reference}`, order.brand && `Brand: ${order.brand}`].filter(Boolean).join(' · ');
   byId('order-related').hidden = !order.reference;
   byId('order-related').setAttribute('href', listUrl({ q: order.reference ?? '' }));
   byId('order-full').hidden = erased || !order.customer?.includes('***');
-  byId('order-correct').hidden = erased || !order.status || !order.customer?.includes('@');
+  byId('order-correct').hidden = erased || !order.status || !(order.dataExpiredAt || order.customer?.includes('@'));
   byId('order-note').textContent = order.note ?? '';
-  byId('subjects-hint').hidden = erased || !order.emails.some(email => email.private && !email.secret && !email.subject);
+  byId('subjects-hint').hidden = erased || !order.emails.some(email => email.private && !email.secret && !email.subject && !email.dataExpiredAt);
   byId('no-emails').hidden = order.emails.length > 0;
   byId('emails').replaceChildren(...order.emails.map(email => emailCard(order, email)));
   byId('order-history').replaceChildren(plainHistory(ownSteps), order.key && ownSteps.length === 0 ? ''
@@ -81,17 +83,17 @@ function show(order) {
 }
 
 /**
- * Keeps the addresses and file names that were revealed, until they are erased: requesting them again would add an audit record.
+ * Keeps the addresses and file names that were revealed, until they are erased or expire: requesting them again would add an audit record.
  * @param {Order} order
  * @param {Order} before
  */
 function withRevealed(order, before) {
   for (const email of order.emails) {
     const known = before.emails.find(each => each.id === email.id);
-    if (!isErased(email.otherRecipient)) email.otherRecipient &&= known?.otherRecipient ?? email.otherRecipient;
+    if (!isErased(email.otherRecipient) && !email.dataExpiredAt) email.otherRecipient &&= known?.otherRecipient ?? email.otherRecipient;
     for (const [index, file] of email.attachments.entries()) if (file.available) file.name ??= known?.attachments[index]?.name ?? null;
   }
-  const changed = isErased(order.customer) || corrections(order) !== corrections(before);
+  const changed = isErased(order.customer) || order.dataExpiredAt || before.dataExpiredAt || corrections(order) !== corrections(before);
   return changed ? order : { ...order, customer: before.customer ?? order.customer };
 }
 

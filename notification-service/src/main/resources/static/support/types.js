@@ -13,6 +13,7 @@
  * @property {string | null} currency
  * @property {string | null} brand
  * @property {string | null} customer
+ * @property {string | null} dataExpiredAt
  * @property {Email[]} emails
  * @property {Step[]} steps
  * @property {{email: string | null, why: string}[]} waits
@@ -27,6 +28,7 @@
  * @property {boolean} message
  * @property {string | null} subject
  * @property {string | null} otherRecipient
+ * @property {string | null} dataExpiredAt
  * @property {Attachment[]} attachments
  * @property {string} state
  * @property {string} situation

@@ -277,6 +277,28 @@ public final class GivenOrders {
     hasCustomer(order, OrderService.ERASED);
   }
 
+  /** Shows a paid order as order-service does after its data has expired. */
+  public void showsExpiry(UUID order, Instant at) {
+    String expired = "expired@kabar.invalid";
+    var json = (ObjectNode) JsonMapper.shared().readTree(orderJson(order, expired, PAID_AT));
+    answers(order + "", json.put("dataExpiredAt", at.toString()).toString());
+    answers(order + "/customer", "{\"customerEmail\":\"%s\"}".formatted(expired));
+    ((ObjectNode) events.get(order).get(0).get("data")).put("dataExpiredAt", at.toString());
+    hasCustomer(order, expired);
+  }
+
+  /** Shows an expired order after a correction: its events stay expired. */
+  public void showsCorrectionAfterExpiry(UUID order, String address) {
+    corrections.put(order, List.of(Map.of("correctedAt", Instant.now())));
+    answers(order + "", orderJson(order, address, PAID_AT));
+    serveEvents(order);
+  }
+
+  public void rejectsPostsTo(String path, String problem) {
+    server.stubFor(
+        post(path).willReturn(okJson("{\"type\":\"/" + problem + "\"}").withStatus(409)));
+  }
+
   /** Responds to requests for this order's events with HTTP 500, until they change. */
   public void failsForEventsOf(UUID order) {
     server.stubFor(get(urlPathEqualTo("/orders/" + order + "/events")).willReturn(serverError()));

@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.content.templates.DerivedBodies;
+import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
@@ -134,11 +135,13 @@ public class EmailComposer {
       return Optional.empty();
     }
     rejectDisclosure(event);
+    rejectExpiredCustomer(data); // a later correction restores the address, but no other field
 
     json.setAll(currentPersonalFields(event, data, listing));
     if (isErased(data)) {
       return Optional.empty();
     }
+    rejectExpiredCustomer(data);
     Content content = new StoredEvent(json).content(); // those fields may report its expiry
     if (requested && content.expired() && event.visibility() != Visibility.SECRET) {
       throw new UnreadableRecord(
@@ -175,6 +178,13 @@ public class EmailComposer {
     if (discloses) {
       throw new UnreadableRecord(
           "a secret email has no copy and no resend, and a private message no copy; discard this one");
+    }
+  }
+
+  private static void rejectExpiredCustomer(EventData event) {
+    if (event.address("customerEmail").equals(Addresses.EXPIRED)) {
+      throw new UnreadableRecord(
+          "the customer's data has expired (orders.personal-data.retention), and no correction restores it; discard this email, and request a new one if it is still needed");
     }
   }
 

@@ -110,8 +110,7 @@ public class CorrectedOrders {
     // Read first: otherwise a correction in between would appear to be lost.
     Optional<Confirmed> known = forSending(() -> table.confirmed(Listing.keyOf(numberOrId)));
     ObjectNode fields = request.get();
-    if (fields.hasNonNull("addressState")
-        && !fields.path("customerEmail").asString("").equals(OrderService.ERASED)) {
+    if (fields.hasNonNull("addressState") && OrderService.hasRecipient(fields)) {
       var state = JsonMapper.shared().treeToValue(fields.get("addressState"), AddressState.class);
       if (state.correctionFailed()) {
         throw new AddressInDoubt("A correction of this order has failed in the shop's outbox");

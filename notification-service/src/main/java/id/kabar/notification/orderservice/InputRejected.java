@@ -11,7 +11,8 @@ public final class InputRejected extends RuntimeException {
     INVALID_CUSTOMER_ADDRESS,
     INVALID_ORDER_NUMBER,
     CUSTOMER_ERASED,
-    RECIPIENT_ERASED
+    RECIPIENT_ERASED,
+    RECIPIENT_EXPIRED
   }
 
   private final Reason reason;

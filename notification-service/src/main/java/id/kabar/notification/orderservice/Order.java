@@ -16,4 +16,5 @@ public record Order(
     Instant createdAt,
     @Nullable Instant paidAt,
     @Nullable String orderNumber,
-    @Nullable String brand) {}
+    @Nullable String brand,
+    @Nullable Instant dataExpiredAt) {}

@@ -69,6 +69,11 @@ public record OrderEvent(
     return stored().content().expired();
   }
 
+  /** When the personal data of its recipient expired; null if it has not. */
+  public @Nullable Instant dataExpiredAt() {
+    return stored().time("dataExpiredAt");
+  }
+
   public int attachmentCount() {
     return stored().attachmentCount();
   }

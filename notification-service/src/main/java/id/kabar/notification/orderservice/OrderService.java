@@ -3,6 +3,7 @@ package id.kabar.notification.orderservice;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.InputRejected.Reason;
@@ -74,11 +75,17 @@ public class OrderService {
     ObjectNode fields =
         find(ObjectNode.class, SEND_TIMEOUT, "/emails/{event}/secret", event)
             .orElseThrow(() -> notFound(event, "secret data"));
-    if (!fields.has("details") && !fields.path("customerEmail").asString("").equals(ERASED)) {
+    if (!fields.has("details") && hasRecipient(fields)) {
       // The clocks differ, and the next claim finds it expired too.
       throw new OrderLookupFailed("the secret has expired in order-service", false);
     }
     return fields;
+  }
+
+  /** Whether these personal fields have been neither erased nor removed by an expiry. */
+  static boolean hasRecipient(ObjectNode fields) {
+    String address = fields.path("customerEmail").asString("");
+    return !address.equals(ERASED) && !address.equals(Addresses.EXPIRED);
   }
 
   /** Explains HTTP 404 for a part of an email, which is permanent only if the email is lost. */
@@ -219,7 +226,11 @@ public class OrderService {
     } catch (OrderServiceException e) {
       switch (e.status()) {
         case 400 -> throw new InputRejected(Reason.INVALID_NEW_ADDRESS);
-        case 409 -> throw new InputRejected(Reason.RECIPIENT_ERASED);
+        case 409 ->
+            throw new InputRejected(
+                "customer-data-expired".equals(e.problem())
+                    ? Reason.RECIPIENT_EXPIRED
+                    : Reason.RECIPIENT_ERASED);
         case 403, 404 ->
             log.warn(
                 "Search and erasure will not find email {} by the address of its resend: order-service has no such email, or this service lacks the scope orders:correct",

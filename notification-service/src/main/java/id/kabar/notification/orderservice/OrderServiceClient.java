@@ -297,7 +297,7 @@ public class OrderServiceClient {
     return new OrderServiceException(
         status,
         "order-service returned HTTP " + status + advice,
-        status == 410 ? problem(response) : null);
+        status == 409 || status == 410 ? problem(response) : null);
   }
 
   private static @Nullable String problem(ClientHttpResponse response) throws IOException {

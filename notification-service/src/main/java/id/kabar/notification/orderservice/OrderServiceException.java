@@ -19,7 +19,7 @@ public final class OrderServiceException extends RuntimeException {
     this.problem = problem;
   }
 
-  /** For HTTP 410, the end of the problem's type, such as {@code customer-erased}. */
+  /** For HTTP 409 and 410, the end of the problem's type, such as {@code customer-erased}. */
   public @Nullable String problem() {
     return problem;
   }

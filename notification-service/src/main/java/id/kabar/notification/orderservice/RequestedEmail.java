@@ -21,4 +21,5 @@ public record RequestedEmail(
     @Nullable UUID orderId,
     @Nullable String orderNumber,
     @Nullable String brand,
-    Instant createdAt) {}
+    Instant createdAt,
+    @Nullable Instant dataExpiredAt) {}

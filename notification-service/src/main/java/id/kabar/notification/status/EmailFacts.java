@@ -167,6 +167,11 @@ public record EmailFacts(
     return progress.state() == EmailState.EXPIRED || (expiry != null && !expiry.isAfter(readAt));
   }
 
+  /** When the personal data of its recipient expired; null if it has not. */
+  public @Nullable Instant dataExpiredAt() {
+    return event == null ? null : event.dataExpiredAt();
+  }
+
   public boolean hasExpiredData() {
     return event != null && event.isDataExpired();
   }

@@ -1,5 +1,7 @@
 package id.kabar.notification.web;
 
+import id.kabar.notification.event.Addresses;
+
 /** An address as operators see it unless they ask for the whole, which is noted. */
 public final class MaskedAddress {
 
@@ -7,6 +9,9 @@ public final class MaskedAddress {
 
   /** {@code budi@example.com} becomes {@code b***@example.com}. */
   public static String of(String address) {
+    if (address.equals(Addresses.EXPIRED)) {
+      return "(address expired)";
+    }
     int at = address.lastIndexOf('@');
     return at < 1
         ? "***"

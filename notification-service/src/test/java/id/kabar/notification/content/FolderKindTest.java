@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -483,6 +485,25 @@ class FolderKindTest {
 
     assertThatThrownBy(() -> content.composer(orders).compose(withheld))
         .hasMessageContaining("has expired");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "expired@kabar.invalid,           ani@example.com",
+    "ask-order-service@kabar.invalid, expired@kabar.invalid"
+  })
+  void emailAndCopyOfAnExpiredCustomerAreNotSent(String inEvent, String current) {
+    var content = new GivenContent("kinds.receipt.copy-to", "a@example.com");
+    Envelope receipt = content.event("receipt", "{'customerEmail': '" + inEvent + "'}");
+    OrderService orders = mock();
+    when(orders.personalFields(any()))
+        .thenReturn(JsonMapper.shared().createObjectNode().put("customerEmail", current));
+
+    for (Envelope email : List.of(receipt, content.kinds.shopCopies(receipt).getFirst())) {
+      assertThatThrownBy(() -> content.composer(orders).compose(email))
+          .isInstanceOf(UnreadableRecord.class)
+          .hasMessageContaining("customer's data has expired");
+    }
   }
 
   @Test

@@ -1,9 +1,12 @@
 package id.kabar.notification.orderservice;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.localstack.servers.Ports;
+import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -37,6 +40,61 @@ class AddressCorrectionIT extends RunningService {
 
     awaitSent(event);
     assertThat(recipientOf(event)).isEqualTo(RIGHT);
+  }
+
+  @Test
+  void replayThatNeedsAnExpiredAddressIsADeadLetterThatNoCorrectionSends() {
+    PROVIDER.answers(422);
+    UUID order = paidOrder(event);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    PROVIDER.reset();
+    ORDERS.corrected(order, RIGHT);
+    eventually().until(() -> corrected.refreshIfStale() && isListed(corrected, order));
+    ORDERS.showsExpiry(order, Instant.now());
+
+    post("/dead-letters/" + idOf(event) + "/replay", null).expect(200);
+
+    awaitDeadLetter(event, "OPEN POISON");
+    assertThat(get("/dead-letters/" + idOf(event)).toString())
+        .contains("the customer's data has expired");
+    ORDERS.showsCorrectionAfterExpiry(order, RIGHT);
+    String path = "/orders/" + order;
+    operator().post(path + "/corrections", Map.of("to", RIGHT, "sendFailed", true));
+    assertThat(
+            List.of(
+                post(path + "/emails", "{\"to\":\"books@example.com\",\"reason\":\"lost\"}"),
+                operator().call("GET", path + "/emails/" + event + "/preview", null)))
+        .allSatisfy(it -> assertThat(it.expect(409).text()).contains("customer-data-expired"));
+    assertThat(PROVIDER.callsFor(event)).isZero();
+  }
+
+  @Test
+  void replayWithItsOwnAddressIsSentAfterAnExpiry() {
+    PROVIDER.answers(422);
+    UUID order = paidOrder(event);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    PROVIDER.reset();
+    ORDERS.showsExpiry(order, Instant.now());
+
+    post("/dead-letters/" + idOf(event) + "/replay", null).expect(200);
+
+    awaitSent(event);
+    assertThat(recipientOf(event)).isEqualTo(OrderPaidRecords.ADDRESS);
+  }
+
+  @Test
+  void expiredAddressIsNotInDoubt() {
+    var fields = JsonMapper.shared().createObjectNode().put("customerEmail", "expired@kabar.invalid");
+    fields.putObject("addressState").put("order", "1042").put("correctionFailed", true);
+
+    assertThat(corrected.withoutDoubt("1042", () -> fields)).isSameAs(fields);
+  }
+
+  @Test
+  void recipientThatHasJustExpiredIsNotCalledErased(@Autowired OrderService orders) {
+    ORDERS.rejectsPostsTo("/emails/" + event + "/recipients", "customer-data-expired");
+
+    assertThatThrownBy(() -> orders.addRecipient(event, RIGHT)).hasMessage("RECIPIENT_EXPIRED");
   }
 
   @Test

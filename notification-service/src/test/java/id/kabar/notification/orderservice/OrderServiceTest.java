@@ -102,6 +102,14 @@ class OrderServiceTest {
   }
 
   @Test
+  void secretOfAnExpiredRecipientIsNotRetried() {
+    String fields = "{\"customerEmail\":\"expired@kabar.invalid\"}";
+    orderService.stubFor(get("/emails/" + EVENT + "/secret").willReturn(okJson(fields)));
+
+    assertThat(orders().secretFields(EVENT)).hasToString(fields);
+  }
+
+  @Test
   void failsWithTheCauseIfTheFieldsAreUnavailable() {
     Envelope event = event("receipt", OrderService.WITHHELD);
 

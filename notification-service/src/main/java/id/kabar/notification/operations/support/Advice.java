@@ -76,7 +76,9 @@ record Advice(String summary, List<EmailAction> actions) {
       case OUTCOME_UNKNOWN ->
           doubt(email) + "; check with the " + recipient(email) + " or the email provider.";
       case ADDRESS_IN_DOUBT ->
-          "It was not sent, because a correction of the address failed or was lost; enter the right address, even if it is the same.";
+          email.dataExpiredAt() != null
+              ? "It was not sent, and it cannot be sent again because " + obstacle(email) + "."
+              : "It was not sent, because a correction of the address failed or was lost; enter the right address, even if it is the same.";
       case REPLACED -> replaced(email);
       case DISCARDED ->
           email.mayHaveArrived()
@@ -194,6 +196,7 @@ record Advice(String summary, List<EmailAction> actions) {
       case SECRET -> "it is secret; the recipient can request a new one from the shop";
       case PRIVATE -> "it is private; the recipient can request a new one from the shop";
       case EXPIRED -> "it has expired";
+      case CUSTOMER_DATA_EXPIRED -> "the " + (email.isCopy() ? "customer" : recipient(email)) + "'s data has expired";
       case DATA_EXPIRED -> "its data has expired; the shop must request a new email";
       case ATTACHMENTS_EXPIRED -> "its attachments have expired; the shop must request a new email";
       case COPY_NOT_REPLAYABLE -> "it is only the shop's copy";

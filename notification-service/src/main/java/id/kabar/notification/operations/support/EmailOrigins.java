@@ -1,6 +1,7 @@
 package id.kabar.notification.operations.support;
 
 import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderDirectory;
@@ -62,6 +63,6 @@ record EmailOrigins(
   }
 
   String shown(String address) {
-    return full ? address : MaskedAddress.of(address);
+    return full && !address.equals(Addresses.EXPIRED) ? address : MaskedAddress.of(address);
   }
 }

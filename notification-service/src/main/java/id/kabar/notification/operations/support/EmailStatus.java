@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param attachments the files that came with its request
  * @param secret whether it has no preview and no resend, and lists no files
  * @param isPrivate whether it has no preview, lists no files and goes to no other address
+ * @param dataExpiredAt when its personal data expired; it then has no preview and no resend
  * @param at when it reached this state
  * @param nextAttemptAt when it is retried automatically, if that is known
  * @param deadLetter the id of its dead letter, if it has one
@@ -62,6 +63,7 @@ record EmailStatus(
     boolean secret,
     @JsonProperty("private") boolean isPrivate,
     @Nullable Instant expiresAt,
+    @Nullable Instant dataExpiredAt,
     EmailState state,
     Instant at,
     @Nullable Instant nextAttemptAt,
@@ -107,6 +109,7 @@ record EmailStatus(
         email.isSecret(),
         email.isPrivate(),
         email.expiresAt(),
+        email.dataExpiredAt(),
         now.state(),
         now.at(),
         now.until(),

@@ -1,5 +1,6 @@
 package id.kabar.notification.operations.support;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param brand null for the default brand
  * @param customer or the recipient of a standalone email; masked unless the full address was
  *     requested
+ * @param dataExpiredAt when that person's data expired; null again after a correction
  * @param steps in chronological order
  * @param waits what has not happened yet, and why
  * @param note why the history may be incomplete
@@ -32,6 +34,7 @@ record OrderHistory(
     @Nullable Long totalAmount,
     @Nullable String currency,
     @Nullable String customer,
+    @Nullable Instant dataExpiredAt,
     List<EmailStatus> emails,
     List<Step> steps,
     List<Wait> waits,

@@ -61,6 +61,9 @@ class Previews {
     if (event.stored().visibility() == Visibility.PRIVATE) {
       throw SupportProblems.of(Obstacle.PRIVATE);
     }
+    if (event.dataExpiredAt() != null) {
+      throw SupportProblems.of(Obstacle.CUSTOMER_DATA_EXPIRED);
+    }
     if (event.isDataExpired() && !event.recipient().equals(OrderService.ERASED)) {
       throw SupportProblems.of(Obstacle.DATA_EXPIRED);
     }

@@ -38,6 +38,7 @@ class SupportProblems {
                   "The customer was erased, so the address cannot be corrected.");
           case RECIPIENT_ERASED ->
               conflict("customer-erased", "The recipient has just been erased.");
+          case RECIPIENT_EXPIRED -> of(Obstacle.CUSTOMER_DATA_EXPIRED);
         };
     return problem.getBody();
   }
@@ -83,6 +84,10 @@ class SupportProblems {
           conflict(
               "email-expired",
               "This email has expired, so it cannot be sent again. The shop must request a new one with a new key.");
+      case CUSTOMER_DATA_EXPIRED ->
+          conflict(
+              "customer-data-expired",
+              "The customer's data has expired (orders.personal-data.retention), so this email cannot be shown or sent again, even after a correction. The shop can request a new email.");
       case DATA_EXPIRED ->
           conflict(
               "data-expired",

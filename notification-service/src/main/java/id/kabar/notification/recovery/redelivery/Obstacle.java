@@ -11,6 +11,8 @@ public enum Obstacle {
   /** Nobody sees it. It goes again only to the same address, and only after a failure. */
   PRIVATE,
   EXPIRED,
+  /** No correction restores the personal data of an earlier email. */
+  CUSTOMER_DATA_EXPIRED,
   DATA_EXPIRED,
   ATTACHMENTS_EXPIRED,
   /** The shop's copy can only be replayed, to its own address. */

@@ -105,6 +105,9 @@ public final class RedeliveryPolicy {
     if (email.isExpired()) {
       return Obstacle.EXPIRED;
     }
+    if (email.dataExpiredAt() != null) {
+      return Obstacle.CUSTOMER_DATA_EXPIRED;
+    }
     if (email.hasExpiredData()) {
       return Obstacle.DATA_EXPIRED;
     }

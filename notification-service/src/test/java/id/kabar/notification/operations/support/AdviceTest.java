@@ -53,6 +53,10 @@ class AdviceTest {
           DEAD_LETTER | REJECTED             | HTTP 422          | none         | UNDELIVERED     | rejected it         | [SEND_AGAIN, CORRECT_ADDRESS, MARK_HANDLED]
           DEAD_LETTER | REJECTED             | HTTP 422          | copy         | UNDELIVERED     | rejected it         | [SEND_AGAIN]
           DEAD_LETTER | REJECTED             | 5.1.1             | erased       | ADDRESS_UNKNOWN | was erased          | [MARK_HANDLED]
+          DEAD_LETTER | POISON               | expired           | old customer | FAILED          | customer's data has | []
+          DEAD_LETTER | UNEXPECTED           | in doubt          | old customer | ADDRESS_IN_DOUBT | customer's data has | []
+          BOUNCED     | BOUNCED              | 5.1.1             | old customer | ADDRESS_UNKNOWN | customer's data has | [MARK_HANDLED]
+          DELIVERED   |                      |                   | old customer | DELIVERED       | delivered           | []
           BOUNCED     | BOUNCED              | 5.1.1             | copy         | ADDRESS_UNKNOWN | copy                | []
           BOUNCED     | BOUNCED              | Permanent General | none         | BOUNCED         | may be wrong        | [CORRECT_ADDRESS, SEND_AGAIN, MARK_HANDLED]
           BOUNCED     | BOUNCED              | UnsubscribedRecipient | private      | UNSUBSCRIBED    | has unsubscribed    | [MARK_HANDLED]
@@ -162,7 +166,9 @@ class AdviceTest {
                     0,
                     0,
                     null,
-                    circumstance.equals("template") ? FailureReason.TEMPLATE_FAILED : null,
+                    circumstance.equals("template")
+                        ? FailureReason.TEMPLATE_FAILED
+                        : detail.equals("in doubt") ? FailureReason.ADDRESS_IN_DOUBT : null,
                     retried ? NextActor.KABAR : NextActor.PERSON));
     List<OrderRecords.Report> reports =
         Stream.ofNullable(Map.of("complaint", "COMPLAINED", "delay", "DELAYED").get(circumstance))
@@ -175,6 +181,11 @@ class AdviceTest {
                 "customerEmail",
                 circumstance.equals("erased") ? OrderService.ERASED : "ani@example.com")
             .put("dataExpired", circumstance.equals("expired"));
+    if (circumstance.equals("old customer")) {
+      data.put("customerEmail", "expired@kabar.invalid")
+          .put("dataExpired", true)
+          .put("dataExpiredAt", AT.toString());
+    }
     if (circumstance.equals("private")) {
       data.put("emailId", ID.toString())
           .put("kind", "message")

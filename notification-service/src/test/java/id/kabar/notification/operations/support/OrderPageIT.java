@@ -8,6 +8,7 @@ import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.notification.orderservice.attachment.GivenFiles;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -205,6 +206,33 @@ class OrderPageIT extends ServiceWithWebhooks {
 
     eventually().until(() -> !browser.text("#order").contains(OrderPaidRecords.ADDRESS));
     assertThat(browser.isVisible("#order-correct, #order-full")).isFalse();
+  }
+
+  @Test
+  void expiredOrderShowsTheDateAndOffersOnlyACorrection() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    open("#/orders/" + order, "agent");
+    browser.click("#order-full");
+    browser.shows("#order-summary", OrderPaidRecords.ADDRESS);
+
+    ORDERS.showsExpiry(order, Instant.parse("2026-12-15T12:00:00Z"));
+
+    browser.shows("#order-summary", "The customer’s data expired on Dec 15, 2026");
+    browser.shows("#emails .summary", "The customer’s data expired on Dec 15, 2026");
+    assertThat(browser.text("#order")).doesNotContain("@", "erased");
+    assertThat(browser.isVisible("#order-full, #emails button")).isFalse();
+
+    browser.click("#order-correct");
+    assertThat(browser.text("#act-text")).contains("Earlier emails are not sent again");
+    ORDERS.showsCorrectionAfterExpiry(order, "siti@neu.example");
+    browser.tabTo("#act-to");
+    browser.press("siti@neu.example", Keys.ENTER);
+
+    browser.shows("#notice", "The address was corrected");
+    browser.shows("#order-summary", "s***@neu.example");
+    assertThat(browser.text("#emails .summary")).contains("expired on Dec 15, 2026");
+    assertThat(browser.isVisible("#emails button")).isFalse();
   }
 
   @Test
