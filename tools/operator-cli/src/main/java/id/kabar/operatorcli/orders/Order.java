@@ -340,10 +340,15 @@ public final class Order implements Runnable {
 
   private static void print(JsonNode order) {
     Terminal.title(Table.sentence(order, titleOf(order)));
+    if (order.hasNonNull("dataExpiredAt") && !order.hasNonNull("key")) {
+      Terminal.caution(
+          "The customer's data expired on %s. Later emails need an address: use --correct-address.",
+          time(order, "dataExpiredAt"));
+    }
     if (order.path("steps").findValuesAsString("step").contains("REPORT_REJECTED")) {
       Terminal.caution("Kabar rejected a report from the shop, so it caused no email.");
     }
-    Map<String, String> labels = printEmails(order.path("emails"));
+    Map<String, String> labels = printEmails(order.path("emails"), order.hasNonNull("key"));
     for (JsonNode step : order.path("steps")) {
       Terminal.info(
           "%s  %s%s%s",
@@ -362,7 +367,7 @@ public final class Order implements Runnable {
   }
 
   /** Returns, by email id, the label that links a step to its row if there are several. */
-  private static Map<String, String> printEmails(JsonNode emails) {
+  private static Map<String, String> printEmails(JsonNode emails, boolean standalone) {
     Map<String, String> labels = new HashMap<>();
     Table table = new Table("#", "KIND", "STATE", "SINCE", "EMAIL ID");
     for (int number = 1; number <= emails.size(); number++) {
@@ -388,7 +393,10 @@ public final class Order implements Runnable {
       emails.forEach(it -> printSummary(it, it.equals(emails.get(emails.size() - 1)), labels));
       Terminal.info("");
       table.print();
-      emails.valueStream().filter(Order::isOriginal).forEach(email -> printContent(email, labels));
+      emails
+          .valueStream()
+          .filter(Order::isOriginal)
+          .forEach(email -> printContent(email, standalone, labels));
       Terminal.info("");
     }
     return labels;
@@ -410,7 +418,14 @@ public final class Order implements Runnable {
     return !email.hasNonNull("copyOf") && !email.hasNonNull("resendOf");
   }
 
-  private static void printContent(JsonNode email, Map<String, String> labels) {
+  private static void printContent(JsonNode email, boolean standalone, Map<String, String> labels) {
+    if (email.hasNonNull("dataExpiredAt")) {
+      Terminal.info(
+          "%sThe %s's data expired on %s, so this email cannot be resent.",
+          labels.getOrDefault(text(email, "id"), ""),
+          standalone || email.hasNonNull("otherRecipient") ? "recipient" : "customer",
+          time(email, "dataExpiredAt"));
+    }
     if (email.hasNonNull("subject")) {
       Terminal.info(
           "%sSubject: %s",

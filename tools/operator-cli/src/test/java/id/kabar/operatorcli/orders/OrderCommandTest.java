@@ -61,6 +61,24 @@ class OrderCommandTest {
   }
 
   @Test
+  void showsWhoseDataHasExpired() throws IOException {
+    String history =
+        """
+        {"dataExpiredAt": "2026-12-15T10:00:00Z",
+         "emails": [{"id": "e-1", "at": "2024-12-10T05:00:00Z", "dataExpiredAt": "2026-12-15T10:00:00Z"},
+                    {"id": "e-2", "at": "2024-12-10T05:00:00Z", "dataExpiredAt": "2026-12-10T10:00:00Z", "otherRecipient": "(address expired)"}]}
+        """;
+    try (var deployment = new FakeDeployment(history)) {
+      assertThat(deployment.kabar("order", REFUND).output())
+          .containsSubsequence(
+              "The customer's data expired on 2026-12-15",
+              "--correct-address",
+              "#1 The customer's data expired on 2026-12-15",
+              "#2 The recipient's data expired on 2026-12-10");
+    }
+  }
+
+  @Test
   void resendsTheSelectedEmail() throws IOException {
     try (var deployment = new FakeDeployment(ORDER)) {
       deployment.kabar(
