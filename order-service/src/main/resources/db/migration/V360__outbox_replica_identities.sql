@@ -66,6 +66,7 @@ begin
 	-- Keeps each event in the bucket of its aggregate.
 	create trigger assign_bucket before insert or update of aggregate_id, bucket on outbox_event
 		for each row execute function outbox_assign_bucket();
+	alter table outbox_event enable always trigger assign_bucket; -- also under session_replication_role = replica
 
 	alter table outbox_audit replica identity full;
 	for archive in select relid from pg_partition_tree('outbox_archive') loop
