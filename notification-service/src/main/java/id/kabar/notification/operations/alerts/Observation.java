@@ -29,7 +29,7 @@ record Observation(Alert alert, boolean holds, String detail, String cause, @Nul
   }
 
   static Observation ofLoop(Alert alert, List<String> failures) {
-    return new Observation(alert, !failures.isEmpty(), "Kabar keeps retrying.")
+    return new Observation(alert, !failures.isEmpty(), "Emails wait until this is fixed.")
         .delaying(null, String.join(" ", failures));
   }
 

@@ -46,7 +46,7 @@ final class Waits {
       case UNREAD_OR_LOST ->
           "its event, which is either unread in Kafka or lost; reconciliation is off, so a lost event is not recovered";
       case RECOVERY -> "reconciliation to recover the lost event";
-      case LEDGER_CHECK -> "the ledger to be verified, which requires Kafka";
+      case LEDGER_CHECK -> "the ledger to be verified, which requires Kafka and the database";
       case REPLAY -> "its replay";
       case QUEUE -> "the emails ahead of it in the queue";
       case EARLIER_EMAIL -> "an earlier email of this order";
