@@ -34,6 +34,7 @@ class DataExpiry {
     this.clock = clock;
   }
 
+  /** Starts as early as the expiry of personal data, which leaves an order's emails to it. */
   @Scheduled(initialDelay = 1, fixedDelay = 10, timeUnit = TimeUnit.MINUTES)
   void prune() {
     Instant before = clock.instant().minus(settings.retention());

@@ -106,8 +106,8 @@ class EmailRequest implements Persistable<UUID> {
     this.message = request.message() != null;
     this.isPrivate = request.isPrivate();
     this.reference = request.reference();
-    // An order names its customer itself, and is erased with its emails.
-    EmailAddress customer = order == null ? request.concerns() : null;
+    // An order names its customer itself, and is erased with its emails, unless it has expired.
+    EmailAddress customer = order == null || order.isExpired() ? request.concerns() : null;
     this.concerns = customer == null ? null : customer.value();
     this.ccOrBcc = request.mainRecipient().isPresent();
     this.data = message ? null : request.data();

@@ -232,6 +232,17 @@ class PersonalDataExpiryIT {
   }
 
   @Test
+  void erasureFindsANewEmailToStaffAboutAnExpiredOrder() {
+    pay("");
+    expireAfter(366);
+    shop.report("/emails", EMAIL, 1, "staff", OF_ORDER + ", 'customerEmail': 'private@example.com'");
+
+    assertThat(erase("private@example.com").text("emails")).isEqualTo("1");
+
+    assertThat(tablesWithPersonalData()).isEmpty();
+  }
+
+  @Test
   void erasureFindsNoExpiredOrderAndAnErasedOneStaysErased() {
     String expired = pay("").text("id");
     String erased = shop.placeOrder("erased@example.com");

@@ -111,10 +111,10 @@ public record Sources(
   private static final String REQUESTED_EMAILS =
       """
       select e.event_id as "eventId", coalesce(e.order_id, e.id) as "aggregateId", e.key, e.created_at as "createdAt",
-        array_remove(array_remove(
+        array_remove(array_remove(array_remove(
           case when e.recipient is null or e.recipient = any(o.former_emails) then o.former_emails || o.customer_email
             else array[e.recipient] end,
-          null), 'erased@kabar.invalid') as recipients
+          null), 'erased@kabar.invalid'), 'expired@kabar.invalid') as recipients
       from email_request e
       left join orders o on o.id = e.order_id
       """;
@@ -146,7 +146,7 @@ public record Sources(
       select id as "orderId" from orders where customer_email = 'erased@kabar.invalid'
       """;
 
-  /** An erasure with {@code formerOnly} leaves a digest in place of the address. */
+  /** An expiry, or an erasure with {@code formerOnly}, leaves a digest in place of the address. */
   private static final String ERASED_FORMER_ADDRESSES =
       """
       select id as "orderId"
