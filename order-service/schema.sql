@@ -341,6 +341,7 @@ ALTER TABLE outbox_event ADD CONSTRAINT outbox_event_pkey PRIMARY KEY (bucket, "
 CREATE INDEX outbox_event_refused ON outbox_event (bucket, aggregate_id, "position") WHERE (attempts > 0);
 CREATE INDEX outbox_event_retried ON outbox_event (((bucket + 0)), due_at)
     WHERE ((due_at IS NOT NULL) AND (parked_at IS NULL));
+ALTER TABLE outbox_event ENABLE ALWAYS TRIGGER assign_bucket;
 CREATE TRIGGER assign_bucket BEFORE INSERT OR UPDATE OF aggregate_id, bucket ON outbox_event FOR EACH ROW
     EXECUTE FUNCTION outbox_assign_bucket();
 CREATE TRIGGER order_event_appended AFTER INSERT ON outbox_event FOR EACH ROW EXECUTE FUNCTION event_feed_add();

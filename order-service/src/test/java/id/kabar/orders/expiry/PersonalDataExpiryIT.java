@@ -124,7 +124,9 @@ class PersonalDataExpiryIT {
             List.of("/refunds", REFUND.formatted("R1")),
             List.of("/emails", EMAIL.formatted(1, "private", ", 'locale': 'id'")),
             List.of("/emails", EMAIL.formatted(2, "private-staff", OF_ORDER)),
-            List.of("/emails", "{'kind': 'note', 'key': 3, 'to': 'private@example.com'" + OF_ORDER + "}"),
+            List.of(
+                "/emails",
+                "{'kind': 'note', 'key': 3, 'to': 'private@example.com'" + OF_ORDER + "}"),
             List.of("/payments", ORDER.formatted("")),
             List.of("/payments", ORDER.formatted(", 'revision': 7")));
     reports.forEach(it -> shop.report(it.getFirst(), it.getLast()));
@@ -138,7 +140,8 @@ class PersonalDataExpiryIT {
     assertThat(tablesWithPersonalData()).isEmpty();
 
     correct("new");
-    reports.forEach(it -> assertThat(shop.report(it.getFirst(), it.getLast()).status()).isEqualTo(200));
+    reports.forEach(
+        it -> assertThat(shop.report(it.getFirst(), it.getLast()).status()).isEqualTo(200));
     assertThat(shop.eventsOf(id)).isZero();
   }
 
@@ -185,7 +188,7 @@ class PersonalDataExpiryIT {
 
     assertThat(shop.inOutbox(id, "customerEmail")).hasSize(6).containsOnly("new@example.com");
     assertThat(recipientsOfEvents(id)).startsWith(EXPIRED, EXPIRED, "new@example.com");
-    assertThat(shop.get("/orders/" + id).json().has("dataExpiredAt")).isFalse();
+    assertThat(shop.get("/orders/" + id).json().get("dataExpiredAt").isNull()).isTrue();
     assertThat(shop.get("/rejected-reports").json().get("reports")).isEmpty();
   }
 
@@ -235,7 +238,8 @@ class PersonalDataExpiryIT {
   void erasureFindsANewEmailToStaffAboutAnExpiredOrder() {
     pay("");
     expireAfter(366);
-    shop.report("/emails", EMAIL, 1, "staff", OF_ORDER + ", 'customerEmail': 'private@example.com'");
+    shop.report(
+        "/emails", EMAIL, 1, "staff", OF_ORDER + ", 'customerEmail': 'private@example.com'");
 
     assertThat(erase("private@example.com").text("emails")).isEqualTo("1");
 
@@ -370,8 +374,7 @@ class PersonalDataExpiryIT {
             where table_schema = 'public' and data_type = 'timestamp with time zone'
               and table_name ~ '^(orders|order_change|address_co.*|refund|shipment|tracking_update|paid_cancellation|email_request)$'
             group by table_name""",
-            String.class,
-            days)
+            String.class, days)
         .forEach(shop.sql()::execute);
   }
 
@@ -384,7 +387,9 @@ class PersonalDataExpiryIT {
             table ->
                 shop.sql()
                     .queryForObject(
-                        "select exists (select from " + table + " t where t::text ilike '%private%')",
+                        "select exists (select from "
+                            + table
+                            + " t where t::text ilike '%private%')",
                         Boolean.class))
         .toList();
   }

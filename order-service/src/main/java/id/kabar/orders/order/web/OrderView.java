@@ -43,8 +43,7 @@ record OrderView(
     @Schema(description = "The highest that the shop has reported") @Nullable Long revision,
     @Schema(description = "Also set for a PAID order that was cancelled")
         @Nullable Instant cancelledAt,
-    @Schema(description = "Present while the personal data is expired")
-        @JsonInclude(JsonInclude.Include.NON_NULL)
+    @Schema(description = "Set from the expiry of the personal data until a correction")
         @Nullable Instant dataExpiredAt,
     @Schema(description = "The fields of the request that were repaired or dropped; absent if none")
         @JsonInclude(JsonInclude.Include.NON_NULL)
