@@ -44,7 +44,10 @@ class ManagementIT {
   void doctorWarnsOfAChangedCollation() {
     String name = shop.sql().queryForObject("select current_database()", String.class);
     JdbcClient admin = TestPostgres.shared().admin().client();
-    admin.sql("update pg_database set datcollversion = '0.1' where datname = ?").param(name).update();
+    admin
+        .sql("update pg_database set datcollversion = '0.1' where datname = ?")
+        .param(name)
+        .update();
     try {
       assertThat(shop.get("/diagnostics", Shop.operator()).body())
           .contains("The collation of the database " + name + " has changed from version 0.1");

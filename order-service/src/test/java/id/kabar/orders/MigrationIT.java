@@ -148,7 +148,8 @@ class MigrationIT {
       older.setAutoCommit(false);
       older.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       snapshot.execute("select");
-      var build = runAsync(() -> database.execute("create index concurrently on outbox_audit (at)"));
+      var build =
+          runAsync(() -> database.execute("create index concurrently on outbox_audit (at)"));
       await()
           .until(
               () ->

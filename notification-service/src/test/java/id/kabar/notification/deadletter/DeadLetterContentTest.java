@@ -32,7 +32,13 @@ class DeadLetterContentTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"budi@example.com, b***@example.com", "@example.com, ***", "budi, ***", "'', ***", "expired@kabar.invalid, (address expired)"})
+  @CsvSource({
+    "budi@example.com, b***@example.com",
+    "@example.com, ***",
+    "budi, ***",
+    "'', ***",
+    "expired@kabar.invalid, (address expired)"
+  })
   void masksAddresses(String address, String masked) {
     assertThat(MaskedAddress.of(address)).isEqualTo(masked);
   }

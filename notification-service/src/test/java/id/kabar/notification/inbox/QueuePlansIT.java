@@ -194,9 +194,13 @@ class QueuePlansIT {
           .allSatisfy((name, read) -> assertThat(read).as(name).isBetween(1L, UNHANDLED / 4L));
       assertThat(buffers.get("recovery/reconciliation/reopen-unsent")).isLessThan(UNHANDLED / 16L);
     }
-    assertThat(store.texts("select reason || ' ' || count(*) from attention_outcome group by reason"))
+    assertThat(
+            store.texts("select reason || ' ' || count(*) from attention_outcome group by reason"))
         .containsExactlyInAnyOrder(
-            "REJECTED 250", "OUTCOME_UNKNOWN 500", "PROVIDER_UNAVAILABLE 250", "TEMPLATES_MISSING 250");
+            "REJECTED 250",
+            "OUTCOME_UNKNOWN 500",
+            "PROVIDER_UNAVAILABLE 250",
+            "TEMPLATES_MISSING 250");
   }
 
   /** Eight kinds, in the order of their failures. Their rows in the other tables are scattered. */

@@ -84,7 +84,8 @@ class AddressCorrectionIT extends RunningService {
 
   @Test
   void expiredAddressIsNotInDoubt() {
-    var fields = JsonMapper.shared().createObjectNode().put("customerEmail", "expired@kabar.invalid");
+    var fields =
+        JsonMapper.shared().createObjectNode().put("customerEmail", "expired@kabar.invalid");
     fields.putObject("addressState").put("order", "1042").put("correctionFailed", true);
 
     assertThat(corrected.withoutDoubt("1042", () -> fields)).isSameAs(fields);

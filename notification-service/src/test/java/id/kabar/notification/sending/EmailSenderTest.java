@@ -68,7 +68,11 @@ class EmailSenderTest {
 
   private final Claims claims = mock();
   private final ResultWriter writer = new ResultWriter(mock());
-  @AutoClose private final MayBeSentWriter mayBeSent = new MayBeSentWriter(claims, writer, new SendLoopHealth());
+
+  @AutoClose
+  private final MayBeSentWriter mayBeSent =
+      new MayBeSentWriter(claims, writer, new SendLoopHealth());
+
   private final EmailComposer composer = mock();
   private final Drafts drafts = new Drafts(composer, mock());
   private final Downloads downloads = mock();

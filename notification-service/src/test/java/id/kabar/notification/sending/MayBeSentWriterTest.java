@@ -45,7 +45,8 @@ class MayBeSentWriterTest {
   private final SendLoopHealth health = new SendLoopHealth();
 
   @AutoClose
-  private final MayBeSentWriter writer = new MayBeSentWriter(claims, new ResultWriter(mock()), health);
+  private final MayBeSentWriter writer =
+      new MayBeSentWriter(claims, new ResultWriter(mock()), health);
 
   @BeforeEach
   void holdEveryStatement() {

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What replaces an expired address, or a former one that was erased alone: a digest, by which reports still match, and
- * the ids that the address would have given to future events. It is stored as {@code
- * DIGEST.ID.ID@kabar.invalid}, the format of 0.4.0 and later.
+ * What replaces an expired address, or a former one that was erased alone: a digest, by which
+ * reports still match, and the ids that the address would have given to future events. It is stored
+ * as {@code DIGEST.ID.ID@kabar.invalid}, the format of 0.4.0 and later.
  */
 public record ErasedAddress(String digest, List<UUID> eventIds) {
 

@@ -196,8 +196,8 @@ final class ErasureSql {
       """;
 
   /**
-   * Kind and key stay, because they identify a repeated request. The event is listed only for a standalone email,
-   * because notification-service erases the whole order of a listed event.
+   * Kind and key stay, because they identify a repeated request. The event is listed only for a
+   * standalone email, because notification-service erases the whole order of a listed event.
    */
   static final String EMAILS =
       """

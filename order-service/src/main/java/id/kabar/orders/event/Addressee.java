@@ -13,6 +13,9 @@ public sealed interface Addressee permits OrderSnapshot, Addressee.Standalone {
   /** The recipient of an email without an order. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Standalone(
-      EmailAddress customerEmail, @Nullable String customerLocale, @Nullable String brand, @Nullable Instant dataExpiredAt)
+      EmailAddress customerEmail,
+      @Nullable String customerLocale,
+      @Nullable String brand,
+      @Nullable Instant dataExpiredAt)
       implements Addressee {}
 }

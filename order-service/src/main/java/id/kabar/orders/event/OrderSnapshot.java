@@ -49,7 +49,10 @@ public record OrderSnapshot(
   }
 
   public OrderSnapshot addressedTo(
-      EmailAddress recipient, @Nullable String locale, @Nullable String ownBrand, @Nullable Instant expiredAt) {
+      EmailAddress recipient,
+      @Nullable String locale,
+      @Nullable String ownBrand,
+      @Nullable Instant expiredAt) {
     return new OrderSnapshot(
         orderId,
         recipient,

@@ -67,7 +67,8 @@ class OrderPaidTest {
                 new CustomerName("山田 太郎"),
                 null,
                 null,
-                Receipt.EMPTY, null),
+                Receipt.EMPTY,
+                null),
             Instant.EPOCH,
             EventPosition.FIRST);
 
@@ -113,7 +114,8 @@ class OrderPaidTest {
             null,
             null,
             null,
-            Receipt.EMPTY, null),
+            Receipt.EMPTY,
+            null),
         paidAt,
         EventPosition.FIRST);
   }

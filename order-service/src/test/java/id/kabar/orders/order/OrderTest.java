@@ -139,7 +139,8 @@ class OrderTest {
   @Test
   void requestedEmailsMatchTheirSchemaWithAndWithoutPersonalFields() throws IOException {
     Schema schema = schema(schemaOf(EmailRequested.TYPE));
-    var standalone = new Addressee.Standalone(new EmailAddress("private@example.com"), "id", null, null);
+    var standalone =
+        new Addressee.Standalone(new EmailAddress("private@example.com"), "id", null, null);
     List<EmailRequested> emails = new ArrayList<>(List.of(email(standalone, EventPosition.FIRST)));
     events().forEach(event -> emails.add(email(event.order(), event.position())));
     Set<String> fields = new HashSet<>();

@@ -30,7 +30,8 @@ public final class GivenOutbox {
 
   /** Those of order-service that docs/outbox-schema.sql repeats. */
   public static final List<Path> MIGRATIONS =
-      Stream.of("V1__outbox.sql", "V10__outbox_operations.sql", "V360__outbox_replica_identities.sql")
+      Stream.of(
+              "V1__outbox.sql", "V10__outbox_operations.sql", "V360__outbox_replica_identities.sql")
           .map(Path.of("../order-service/src/main/resources/db/migration")::resolve)
           .toList();
 

@@ -12,8 +12,22 @@ final class DumpFormat {
 
   private static final Set<String> STARTS_CLAUSE =
       Set.of(
-          "AND", "CHECK", "DEFERRABLE", "EXECUTE", "FOR", "FOREIGN", "FROM", "GENERATED", "OR",
-          "REFERENCES", "REFERENCING", "UNION", "USING", "WHEN", "WHERE", "WITH");
+          "AND",
+          "CHECK",
+          "DEFERRABLE",
+          "EXECUTE",
+          "FOR",
+          "FOREIGN",
+          "FROM",
+          "GENERATED",
+          "OR",
+          "REFERENCES",
+          "REFERENCING",
+          "UNION",
+          "USING",
+          "WHEN",
+          "WHERE",
+          "WITH");
 
   private DumpFormat() {}
 
@@ -31,7 +45,8 @@ final class DumpFormat {
         .replace("timestamp with time zone", "timestamptz")
         .replace("ALTER TABLE ONLY ", "ALTER TABLE ")
         .replace("\n    ADD CONSTRAINT", " ADD CONSTRAINT")
-        .replaceAll("\\s+START WITH 1\\s+INCREMENT BY 1\\s+NO MINVALUE\\s+NO MAXVALUE\\s+CACHE 1\\b", "")
+        .replaceAll(
+            "\\s+START WITH 1\\s+INCREMENT BY 1\\s+NO MINVALUE\\s+NO MAXVALUE\\s+CACHE 1\\b", "")
         .replaceAll(" \\(\\s+SEQUENCE NAME \\w+\\s+\\)", "");
   }
 

@@ -19,8 +19,7 @@ import org.springframework.dao.DataAccessException;
 /** The latest statement that creates each object, as a migration wrote it. */
 final class Migrations {
 
-  private static final Pattern RENAME =
-      Pattern.compile("(?i)alter view (\\w+) rename to (\\w+);");
+  private static final Pattern RENAME = Pattern.compile("(?i)alter view (\\w+) rename to (\\w+);");
   private static final String CREATE = "(?i)^create(\\s+or\\s+replace)?";
 
   /** One column in pg_dump's expansion of {@code select *}. */
@@ -51,7 +50,8 @@ final class Migrations {
     Matcher rename = RENAME.matcher(statement.text());
     if (rename.matches()) {
       Statement view = latest.remove(new ObjectName("view", rename.group(1), 0));
-      apply(new Statement(view.above(), view.text().replaceFirst(rename.group(1), rename.group(2))));
+      apply(
+          new Statement(view.above(), view.text().replaceFirst(rename.group(1), rename.group(2))));
     }
   }
 

@@ -62,14 +62,18 @@ record SchemaFile(String text, List<String> omissions) {
     for (String table : dump.tablesThatTrigger(entry.name())) {
       if (!names(entry.comment(), table)) {
         omissions.add(
-            "has a trigger on " + table + ". Name that table in its comment, and say why it fires.");
+            "has a trigger on "
+                + table
+                + ". Name that table in its comment, and say why it fires.");
       }
     }
     if (TABLES_OF_A_PAYMENT.contains(entry.name().name())) {
       for (String trigger : dump.triggersOn(entry.name())) {
         if (!names(first.introduction(), trigger)) {
           omissions.add(
-              "has the trigger " + trigger + ". Say in the first section whether a payment fires it.");
+              "has the trigger "
+                  + trigger
+                  + ". Say in the first section whether a payment fires it.");
         }
       }
     }

@@ -105,11 +105,13 @@ class SchemaFileTest {
 
   @Test
   void functionKeepsItsCommentWithOtherArgumentsButAnOverloadNeedsItsOwn() {
-    String longer = "CREATE FUNCTION public.add(id uuid, at int[] DEFAULT ARRAY[1, 2]) RETURNS void;";
+    String longer =
+        "CREATE FUNCTION public.add(id uuid, at int[] DEFAULT ARRAY[1, 2]) RETURNS void;";
 
     assertThat(regenerate(FILE, longer).omissions()).isEmpty();
     assertThat(regenerate(FILE, DUMP + longer).text())
-        .containsSubsequence("-- Adds an email.\nCREATE FUNCTION add(id uuid) ", Outline.NO_JOB, "ARRAY");
+        .containsSubsequence(
+            "-- Adds an email.\nCREATE FUNCTION add(id uuid) ", Outline.NO_JOB, "ARRAY");
   }
 
   @Test
@@ -143,6 +145,7 @@ class SchemaFileTest {
   private static SchemaFile regenerate(String file, String output) {
     Dump dump = new Dump(output);
     Migrations migrations = new Migrations(List.of("-- The results.\ncreate table ledger ();"));
-    return SchemaFile.of(Outline.parse(file).of(dump.names(), migrations::commentOf), dump, Map.of());
+    return SchemaFile.of(
+        Outline.parse(file).of(dump.names(), migrations::commentOf), dump, Map.of());
   }
 }

@@ -26,7 +26,8 @@ class StatementTest {
 
   @Test
   void commentIsTheParagraphDirectlyAboveIt() {
-    Statement second = Statement.split("select 1; -- Beside\n\n-- Apart\n\n-- A\n-- B\nselect 2;").get(1);
+    Statement second =
+        Statement.split("select 1; -- Beside\n\n-- Apart\n\n-- A\n-- B\nselect 2;").get(1);
 
     assertThat(second.comment()).isEqualTo("-- A\n-- B\n");
     assertThat(second.detachedComments()).containsExactly("-- Beside\n", "-- Apart\n");

@@ -196,7 +196,8 @@ record Advice(String summary, List<EmailAction> actions) {
       case SECRET -> "it is secret; the recipient can request a new one from the shop";
       case PRIVATE -> "it is private; the recipient can request a new one from the shop";
       case EXPIRED -> "it has expired";
-      case CUSTOMER_DATA_EXPIRED -> "the " + (email.isCopy() ? "customer" : recipient(email)) + "'s data has expired";
+      case CUSTOMER_DATA_EXPIRED ->
+          "the " + (email.isCopy() ? "customer" : recipient(email)) + "'s data has expired";
       case DATA_EXPIRED -> "its data has expired; the shop must request a new email";
       case ATTACHMENTS_EXPIRED -> "its attachments have expired; the shop must request a new email";
       case COPY_NOT_REPLAYABLE -> "it is only the shop's copy";

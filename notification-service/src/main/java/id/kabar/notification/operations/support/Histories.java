@@ -137,7 +137,9 @@ class Histories {
             order == null ? null : order.totalAmount(),
             order == null ? null : order.currency(),
             customer == null ? null : origins.shown(customer),
-            order != null ? order.dataExpiredAt() : standalone == null ? null : standalone.dataExpiredAt(),
+            order != null
+                ? order.dataExpiredAt()
+                : standalone == null ? null : standalone.dataExpiredAt(),
             emails,
             steps,
             waits,

@@ -40,7 +40,8 @@ class Milestone extends FollowUp {
     EventPosition position = position(null); // no milestone follows a payment
     return switch (reference) {
       case "OrderConfirmed" -> new OrderConfirmed(eventId, unpaid, createdAt, position, reportedAt);
-      case "OrderPaid" -> new OrderPaid(eventId, order.snapshot(true, createdAt), createdAt, position);
+      case "OrderPaid" ->
+          new OrderPaid(eventId, order.snapshot(true, createdAt), createdAt, position);
       case "OrderCancelled" -> new OrderCancelled(eventId, unpaid, createdAt, position, reportedAt);
       default ->
           throw new IllegalStateException(

@@ -26,6 +26,11 @@ class PaidCancellation extends FollowUp {
   @Override
   PaidOrderCancelled toEvent(Order order) {
     return new PaidOrderCancelled(
-        eventId, order.snapshot(true, createdAt), createdAt, positionIn(order), cancelledAt, refundableAmount);
+        eventId,
+        order.snapshot(true, createdAt),
+        createdAt,
+        positionIn(order),
+        cancelledAt,
+        refundableAmount);
   }
 }

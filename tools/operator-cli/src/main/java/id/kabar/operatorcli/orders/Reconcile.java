@@ -131,7 +131,8 @@ public final class Reconcile implements Callable<Integer> {
                         : ""));
     RejectedReports.print(rejected, 10);
     if (!report.at("/ledger/verified").asBoolean()) {
-      Terminal.caution("Sending is suspended until the ledger is verified, which requires Kafka and the database.");
+      Terminal.caution(
+          "Sending is suspended until the ledger is verified, which requires Kafka and the database.");
     }
     if (report.hasNonNull("gap")) {
       Terminal.error(
