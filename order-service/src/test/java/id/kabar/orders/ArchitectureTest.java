@@ -61,6 +61,15 @@ class ArchitectureTest {
           .mayNotAccessAnyLayer();
 
   @ArchTest
+  static final ArchRule entityDoesNotDependOnRecovery =
+      noClasses()
+          .that()
+          .resideInAPackage("id.kabar.orders.order")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("id.kabar.orders.recovery");
+
+  @ArchTest
   static final ArchRule outboxKnowsNoOrders =
       noClasses()
           .that()

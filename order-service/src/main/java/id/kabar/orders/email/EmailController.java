@@ -15,7 +15,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.web.Customer;
 import id.kabar.orders.order.web.EventViews;
 import id.kabar.orders.order.web.RecordedResponse;
-import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.origin.Origin;
 import id.kabar.orders.rejection.RejectedRequests;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.rejection.ReportRoute;

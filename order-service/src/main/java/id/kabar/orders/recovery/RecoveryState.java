@@ -2,6 +2,9 @@ package id.kabar.orders.recovery;
 
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.origin.Origin;
+import id.kabar.orders.origin.RowKey;
+import id.kabar.orders.origin.RowOrigin;
 import id.kabar.orders.outbox.Outbox;
 import java.sql.ResultSet;
 import java.sql.SQLException;

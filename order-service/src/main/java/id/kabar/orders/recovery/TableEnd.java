@@ -1,5 +1,7 @@
 package id.kabar.orders.recovery;
 
+import id.kabar.orders.origin.RowPosition;
+
 /** Places a request among the rows of the shop's outbox. */
 public interface TableEnd {
 

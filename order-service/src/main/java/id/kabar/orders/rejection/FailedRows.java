@@ -1,6 +1,6 @@
 package id.kabar.orders.rejection;
 
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import java.util.Optional;
 
 /** The table that holds the rows behind rejected reports. */

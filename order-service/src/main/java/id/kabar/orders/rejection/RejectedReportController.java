@@ -7,7 +7,7 @@ import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.TypedText;
 import id.kabar.orders.api.ValidBody;
 import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;

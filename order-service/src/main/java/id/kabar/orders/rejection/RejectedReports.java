@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package id.kabar.orders.report;
 
 import id.kabar.orders.order.correction.CorrectionRank;
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

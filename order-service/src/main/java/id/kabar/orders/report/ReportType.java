@@ -1,7 +1,7 @@
 package id.kabar.orders.report;
 
 import id.kabar.orders.order.Recorded;
-import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.origin.RowOrigin;
 
 /**
  * A type of row in the shop's outbox. A bean of this record registers it.

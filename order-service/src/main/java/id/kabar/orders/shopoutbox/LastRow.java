@@ -1,6 +1,6 @@
 package id.kabar.orders.shopoutbox;
 
-import id.kabar.orders.recovery.RowPosition;
+import id.kabar.orders.origin.RowPosition;
 import id.kabar.orders.recovery.TableEnd;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.table.Ascii;

@@ -2,7 +2,7 @@ package id.kabar.orders.shopoutbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.recovery.RowOutcomeSql;
 import id.kabar.orders.rejection.FailedRows;
 import id.kabar.orders.rejection.Report;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.report.GivenRows;
 import id.kabar.orders.report.Reports;
 import java.time.Duration;

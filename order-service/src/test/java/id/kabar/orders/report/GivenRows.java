@@ -1,7 +1,7 @@
 package id.kabar.orders.report;
 
-import id.kabar.orders.recovery.RowKey;
-import id.kabar.orders.recovery.RowOrigin;
+import id.kabar.orders.origin.RowKey;
+import id.kabar.orders.origin.RowOrigin;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

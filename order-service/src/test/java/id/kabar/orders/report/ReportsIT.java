@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.report.Outcome.Accepted;
 import id.kabar.orders.report.Outcome.Early;
 import id.kabar.orders.report.Outcome.Rejected;

@@ -14,7 +14,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.order.history.Submission;
-import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.origin.Origin;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;

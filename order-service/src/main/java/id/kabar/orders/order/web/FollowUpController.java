@@ -8,7 +8,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.OrderRequests;
 import id.kabar.orders.order.request.RefundOrder;
 import id.kabar.orders.order.request.ShipOrder;
-import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.origin.Origin;
 import id.kabar.orders.rejection.RejectedRequests;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.rejection.ReportRoute;

@@ -16,7 +16,7 @@ import id.kabar.orders.order.request.OrderRequests;
 import id.kabar.orders.order.request.PayOrder;
 import id.kabar.orders.order.request.PlaceOrder;
 import id.kabar.orders.order.request.ReportCancellation;
-import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.origin.Origin;
 import id.kabar.orders.rejection.RejectedRequests;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.rejection.ReportRoute;

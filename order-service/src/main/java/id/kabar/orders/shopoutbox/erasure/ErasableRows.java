@@ -2,8 +2,8 @@ package id.kabar.orders.shopoutbox.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.recovery.ChangeType;
-import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.Reports;

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.rejection.Report;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;

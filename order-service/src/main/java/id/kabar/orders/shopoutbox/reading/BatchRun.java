@@ -1,7 +1,7 @@
 package id.kabar.orders.shopoutbox.reading;
 
+import id.kabar.orders.origin.RowOrigin;
 import id.kabar.orders.recovery.RecoveryState;
-import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.RelatedRow;
 import id.kabar.orders.report.Reports;

@@ -3,8 +3,8 @@ package id.kabar.orders.shopoutbox.recovery;
 import static id.kabar.orders.shopoutbox.connection.KabarUnavailable.inKabar;
 import static java.util.Objects.requireNonNullElse;
 
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.recovery.RecoveryState;
-import id.kabar.orders.recovery.RowKey;
 import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;

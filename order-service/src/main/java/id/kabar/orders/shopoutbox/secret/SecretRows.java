@@ -1,7 +1,7 @@
 package id.kabar.orders.shopoutbox.secret;
 
 import id.kabar.orders.api.SecretBodies;
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;

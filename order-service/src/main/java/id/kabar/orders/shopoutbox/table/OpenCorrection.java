@@ -1,6 +1,6 @@
 package id.kabar.orders.shopoutbox.table;
 
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.report.AddressHash;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;

@@ -3,7 +3,7 @@ package id.kabar.orders.shopoutbox.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.api.TypedText;
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.report.AddressHash;
 import id.kabar.orders.report.RelatedRow;
 import java.sql.ResultSet;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.api.Requests;
 import id.kabar.orders.customer.CustomerName;
+import id.kabar.orders.origin.Origin;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
-import id.kabar.orders.recovery.Origin;
 import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Stream;

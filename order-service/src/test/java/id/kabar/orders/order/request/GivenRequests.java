@@ -5,7 +5,7 @@ import id.kabar.orders.api.Requests;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.NewRefund;
-import id.kabar.orders.recovery.Origin;
+import id.kabar.orders.origin.Origin;
 
 /** Request defaults and converted request bodies, without a Spring context. */
 public final class GivenRequests {

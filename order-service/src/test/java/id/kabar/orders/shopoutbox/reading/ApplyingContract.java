@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.orders.recovery.RowKey;
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.origin.RowKey;
+import id.kabar.orders.origin.RowOrigin;
 import id.kabar.orders.recovery.RecoveryState;
-import id.kabar.orders.recovery.RowKey;
-import id.kabar.orders.recovery.RowOrigin;
 import id.kabar.orders.report.Outcome;
 import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.ShopOutbox;

@@ -1,4 +1,4 @@
-package id.kabar.orders.recovery;
+package id.kabar.orders.origin;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package id.kabar.orders.recovery;
+package id.kabar.orders.origin;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -56,7 +56,7 @@ public record RowOrigin(
         key, createdAt, takenAt, takenAtIsReliable, recovered, timeIsNoEvidence, ids);
   }
 
-  Map<String, String> headers() {
+  public Map<String, String> headers() {
     Map<String, String> headers = new HashMap<>();
     if (takenAtIsReliable) {
       headers.put("kabar-taken-at", takenAt.toString());

@@ -1,4 +1,4 @@
-package id.kabar.orders.recovery;
+package id.kabar.orders.origin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
