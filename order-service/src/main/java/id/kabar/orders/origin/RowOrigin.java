@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param takenAt no server has applied it earlier
  * @param takenAtIsReliable false if it is only an estimate, as for a shop that writes local time
  * @param recovered whether it was done, and this database had lost it
- * @param timeIsNoEvidence whether the reported time cannot reveal a repeated report: the table has
+ * @param ignoreReportedTime whether the reported time cannot reveal a repeated report: the table has
  *     all reports, or the time is only that of the row
  * @param emailIds the ids of its email and of that event, if an erasure has left them in the row
  */
@@ -26,7 +26,7 @@ public record RowOrigin(
     Instant takenAt,
     boolean takenAtIsReliable,
     boolean recovered,
-    boolean timeIsNoEvidence,
+    boolean ignoreReportedTime,
     List<UUID> emailIds)
     implements Origin {
 
@@ -47,13 +47,13 @@ public record RowOrigin(
         takenAt,
         takenAtIsReliable,
         recovered,
-        timeIsNoEvidence || reported == null,
+        ignoreReportedTime || reported == null,
         emailIds);
   }
 
   public RowOrigin withEmailIds(List<UUID> ids) {
     return new RowOrigin(
-        key, createdAt, takenAt, takenAtIsReliable, recovered, timeIsNoEvidence, ids);
+        key, createdAt, takenAt, takenAtIsReliable, recovered, ignoreReportedTime, ids);
   }
 
   public Map<String, String> headers() {
@@ -64,7 +64,7 @@ public record RowOrigin(
     if (recovered) {
       headers.put("kabar-recovered-from", takenAt.toString());
     }
-    if (timeIsNoEvidence) {
+    if (ignoreReportedTime) {
       headers.put("kabar-ignore-reported-time", "true");
     }
     return headers;
