@@ -33,7 +33,7 @@ public record Failure(Diagnosis diagnosis, FailureKind kind, Scope scope, Refusa
     return new Failure(
         diagnosis.withSettings(settings),
         FailureKind.ACCOUNT,
-        Scope.KIND_DECIDES,
+        Scope.BY_FAILURE_KIND,
         RefusalMark.NONE);
   }
 

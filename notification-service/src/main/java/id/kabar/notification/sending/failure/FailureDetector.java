@@ -63,8 +63,8 @@ public final class FailureDetector {
       case REJECTED, DEFERRED ->
           isCommon(failed)
               ? Failure.ofCommonRejection(diagnosis, mark)
-              : failed.verdict(Scope.KIND_DECIDES);
-      case RECIPIENT, BUSY, KEY_IN_FLIGHT, KEY_CONFLICT -> failed.verdict(Scope.KIND_DECIDES);
+              : failed.verdict(Scope.BY_FAILURE_KIND);
+      case RECIPIENT, BUSY, KEY_IN_FLIGHT, KEY_CONFLICT -> failed.verdict(Scope.BY_FAILURE_KIND);
     };
   }
 
@@ -73,14 +73,14 @@ public final class FailureDetector {
             || failed.suspendedForIt()
             || !failed.isIsolated()
         ? Scope.ALL_EMAILS
-        : Scope.KIND_DECIDES;
+        : Scope.BY_FAILURE_KIND;
   }
 
   private Scope scopeOfQuota(Evidence failed) {
     if (limitsOthers(failed) || !failed.isIsolated()) {
       return Scope.ALL_EMAILS;
     }
-    return failed.othersSucceeded() ? Scope.SPENDS_ATTEMPTS : Scope.KIND_DECIDES;
+    return failed.othersSucceeded() ? Scope.SPENDS_ATTEMPTS : Scope.BY_FAILURE_KIND;
   }
 
   private Scope scopeOfRateLimit(Evidence failed, @Nullable History same, long now) {
@@ -92,7 +92,7 @@ public final class FailureDetector {
         return Scope.SPENDS_ATTEMPTS;
       }
       if (failed.isIsolated()) {
-        return Scope.KIND_DECIDES;
+        return Scope.BY_FAILURE_KIND;
       }
     }
     throttledAt = now;

@@ -37,7 +37,7 @@ final class ProviderBreaker {
       breaker.onError(
           nanosOf(call), TimeUnit.NANOSECONDS, new EmailNotSent(failed.diagnosis().report()));
     }
-    return isOpen() || call.probe() ? Scope.ALL_EMAILS : Scope.KIND_DECIDES;
+    return isOpen() || call.probe() ? Scope.ALL_EMAILS : Scope.BY_FAILURE_KIND;
   }
 
   /** An email's first error counts. Its later ones count only while several recipients fail. */

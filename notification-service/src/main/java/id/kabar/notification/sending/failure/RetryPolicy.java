@@ -90,7 +90,7 @@ public class RetryPolicy {
               switch (failure.scope()) {
                 case ALL_EMAILS -> retry(email, attempt, false, Duration.ZERO);
                 case SPENDS_ATTEMPTS -> defer(email, attempt, deferral);
-                case KIND_DECIDES -> retry(email, attempt, false, deferral);
+                case BY_FAILURE_KIND -> retry(email, attempt, false, deferral);
               };
           case RATE_LIMIT ->
               failure.scope() == Scope.SPENDS_ATTEMPTS

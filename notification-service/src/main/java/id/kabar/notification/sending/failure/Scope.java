@@ -7,5 +7,5 @@ public enum Scope {
   /** A quota or rate limit has turned out to apply to this email only, so it spends attempts. */
   SPENDS_ATTEMPTS,
   /** The other calls add nothing. Sending continues, and the kind decides on this email. */
-  KIND_DECIDES
+  BY_FAILURE_KIND
 }

@@ -126,7 +126,7 @@ class RetryPolicyTest {
         new Failure(
             diagnosis(FailureReport.smtp(Stage.END_OF_DATA, 550, reply)),
             FailureKind.REJECTED,
-            Scope.KIND_DECIDES,
+            Scope.BY_FAILURE_KIND,
             new RefusalMark.Repeated(sharedFor));
 
     Retry secret = (Retry) policy.afterFailure(GivenEmails.secret(), SMTP, failure, true, false);
@@ -155,7 +155,7 @@ class RetryPolicyTest {
         new Failure(
             diagnosis(report),
             kind,
-            suspended ? Scope.ALL_EMAILS : Scope.KIND_DECIDES,
+            suspended ? Scope.ALL_EMAILS : Scope.BY_FAILURE_KIND,
             new RefusalMark.Repeated(sharedFor)),
         !suspended,
         false);
@@ -179,7 +179,7 @@ class RetryPolicyTest {
   @Test
   void retryAfterOfOneEmailDelaysThatEmail() {
     FailureReport report = FailureReport.http(429, null, "").withRetryAfter(Duration.ofDays(1));
-    var failure = failure(report, FailureKind.RATE_LIMIT, Scope.KIND_DECIDES);
+    var failure = failure(report, FailureKind.RATE_LIMIT, Scope.BY_FAILURE_KIND);
     assertThat(((Retry) policy.afterFailure(claimed(0, null), HTTP, failure, true, false)).delay())
         .hasMinutes(5);
   }
