@@ -56,7 +56,7 @@ update kabar_outbox
 set status = 'done', error = 'left to WordPress', warnings = null, payload = null, due_ms = @now
 where coalesce(id, 0) = 0 and type = 'email' and payload like '{"kind":"wc-%';
 
--- A repeated import copies rows. With a new id, the copy of a correction would outrank newer ones.
+-- A repeated import copies rows. With a new id, the copy of a correction would win over newer ones.
 set @seen = '';
 update kabar_outbox
 set error = if(md5(concat_ws('|', id, created_at, type, payload)) = cast(@seen as binary), 'copy',

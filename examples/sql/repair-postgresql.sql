@@ -26,7 +26,7 @@ set status = 'done', error = 'overwritten', payload = null, due_ms = extract(epo
 where coalesce(id, 0) in (select id from kabar_shared) and type like 'kabar-%'
   and (error is distinct from 'recorded' or warnings like 'taken:%');
 
--- A repeated import copies rows. With a new id, the copy of a correction would outrank newer ones.
+-- A repeated import copies rows. With a new id, the copy of a correction would win over newer ones.
 update kabar_outbox later
 set id = 0, status = 'done', error = 'copy', payload = null, due_ms = extract(epoch from now()) * 1000
 from kabar_outbox earlier

@@ -18,7 +18,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 /** Checks every five minutes, on its own thread, whether Kabar takes the application's rows. */
 final class WaitingEmails implements SmartLifecycle {
 
-  /** Actuator's overall status ignores the last two, whereas its own UNKNOWN may outrank UP. */
+  /** Actuator's overall status ignores the last two, whereas its own UNKNOWN may override UP. */
   enum Status {
     UP,
     WAITING,

@@ -1,6 +1,9 @@
 package id.kabar.notification.inbox;
 
-/** The outcome of a claim, which {@link Results} records. */
+/**
+ * The next state of a claimed email: sent, erased, waiting for a retry, or a dead letter. {@link
+ * Results} writes it to the database.
+ */
 public sealed interface Result permits Sent, Erased, Retry, Failed {
 
   ClaimedEmail email();

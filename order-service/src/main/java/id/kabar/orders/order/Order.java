@@ -217,7 +217,10 @@ public class Order implements Persistable<UUID> {
     }
   }
 
-  /** Version 0.4.0 did not record which reports had payLater, so all of its count. */
+  /**
+   * In older data, an order with payLater has no {@code payLaterRevision}. The highest revision of
+   * all its reports then counts.
+   */
   private @Nullable Long payLaterRevision() {
     return payLaterRevision == null && isPaidLater() ? changes().revision() : payLaterRevision;
   }
@@ -607,7 +610,7 @@ public class Order implements Persistable<UUID> {
     return requireNonNullElse(receipt, Receipt.EMPTY);
   }
 
-  /** Version 0 means that there are no changes, which saves an ordinary payment their query. */
+  /** A {@code version} of 0 means no changes, so an ordinary payment need not query them. */
   @PrePersist
   void skipVersionZeroIfChanged() {
     if (!changes.isEmpty()) {

@@ -3,7 +3,7 @@ package id.kabar.orders.origin;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The entrance through which a report has arrived. */
+/** How a report has arrived: as an HTTP request, or as a row of the shop's outbox. */
 public sealed interface Origin permits Origin.Http, RowOrigin {
 
   enum Http implements Origin {

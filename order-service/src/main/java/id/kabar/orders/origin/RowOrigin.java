@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row of the shop's outbox. Its times reach the event's headers, and show notification-service
- * whether a lost server can have mailed it.
+ * whether its email may have been sent before a loss of data.
  *
- * @param takenAt no server has applied it earlier
+ * @param takenAt the earliest time at which any order-service can have applied the row
  * @param takenAtIsReliable false if it is only an estimate, as for a shop that writes local time
- * @param recovered whether it was done, and this database had lost it
- * @param ignoreReportedTime whether the reported time cannot reveal a repeated report: the table has
- *     all reports, or the time is only that of the row
+ * @param recovered whether the row is applied again, because {@code orders} had lost it
+ * @param ignoreReportedTime true if an old time in the report does not suggest that the shop has
+ *     repeated it: the shop's table has all reports, or the time is only that of the row
  * @param emailIds the ids of its email and of that event, if an erasure has left them in the row
  */
 public record RowOrigin(

@@ -6,6 +6,9 @@ public enum Scope {
   ALL_EMAILS,
   /** A quota or rate limit has turned out to apply to this email only, so it spends attempts. */
   SPENDS_ATTEMPTS,
-  /** The other calls add nothing. Sending continues, and the kind decides on this email. */
+  /**
+   * The provider's other calls do not change the diagnosis. Sending continues, and the {@code
+   * FailureKind} decides whether this email is retried.
+   */
   BY_FAILURE_KIND
 }

@@ -109,7 +109,7 @@ final class CorrectionSql {
           superseded_rows = c.superseded_rows || excluded.superseded_rows
       """;
 
-  /** Version 0.3.0 records a correction without a confirmation. */
+  /** Older data has corrections without a row in {@code address_confirmation}. */
   static final String ADDRESS_STATES =
       """
       select "order",

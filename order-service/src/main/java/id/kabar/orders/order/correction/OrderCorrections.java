@@ -54,7 +54,7 @@ public class OrderCorrections {
     this.clock = clock;
   }
 
-  /** A request always applies, and outranks the rows up to the given end of the shop's outbox. */
+  /** A request always applies, and wins over the rows up to the given end of the shop's outbox. */
   public Recorded<Order> correct(
       OrderSelector selector, NewCorrection correction, RowPosition end) {
     Order order = orders.lock(selector);
@@ -72,8 +72,8 @@ public class OrderCorrections {
   /**
    * Applies a row once, if it {@linkplain CorrectionRank wins} over the order's latest correction.
    *
-   * @param precondition throws to reject the row. A repeated row is not checked again, nor is an
-   *     outranked one whose address the order has had, because it may have gone ahead of its turn.
+   * @param precondition throws to reject the row. A repeated row is not checked again, nor is a
+   *     losing one whose address the order has had, because it may have been applied early.
    */
   public Recorded<Order> correctOnce(
       String number, NewCorrection correction, CorrectionRow row, Runnable precondition) {

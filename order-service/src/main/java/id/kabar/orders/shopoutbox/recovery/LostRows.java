@@ -32,8 +32,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets the done rows that Kabar's database has lost wait again, ahead of all others. It compares at
- * the start and whenever that database's server has changed. Only the reader's thread uses it.
+ * Requeues the rows that the shop's table shows as done but {@code orders} has lost, ahead of new
+ * rows. It compares the two at startup, and after each restart, failover or restore of that
+ * database. Only the reader's thread uses it.
  */
 @Component
 public class LostRows {
@@ -70,7 +71,7 @@ public class LostRows {
     this.retention = settings.retention().toMillis();
   }
 
-  /** Precedes every batch. A recovery does not wait for the rows that the reader skips. */
+  /** Call this before every batch. A recovery does not wait for the rows that the reader skips. */
   public void recover(ShopConnection shop, Set<Long> skipped) {
     reopenAfterServerChange(shop);
     finish(shop, skipped);
@@ -193,7 +194,8 @@ public class LostRows {
   }
 
   /**
-   * Ends a recovery with the requested changes, once the lost rows have brought back their orders.
+   * Ends a recovery by repeating the lost corrections and erasures, once the requeued rows have
+   * recreated their orders.
    */
   private void finish(ShopConnection shop, Set<Long> skipped) {
     if (recovering
@@ -236,7 +238,10 @@ public class LostRows {
     return recovering ? Schedule.BEFORE_NEW_ROWS : now;
   }
 
-  /** Precedes the marks, so that a done row without a record is a lost one. */
+  /**
+   * Records the done rows in {@code orders}. Call this before they are marked in the shop's table,
+   * so that a done row without a record is always a lost one.
+   */
   public void recordDone(List<Mark> marks, long now) {
     List<RowKey> keys = marks.stream().filter(Mark::isDone).map(mark -> mark.row().key()).toList();
     if (!keys.isEmpty()) {
@@ -248,7 +253,7 @@ public class LostRows {
     }
   }
 
-  /** Precedes the pruning: throws unless Kabar's database still has every done row. */
+  /** Call this before pruning done rows: it throws unless {@code orders} still has all of them. */
   public void confirm(ShopConnection shop) {
     long now = shop.inTransaction(time -> time);
     // An idle reader writes rarely, but a record that is older than the retention counts as a gap.

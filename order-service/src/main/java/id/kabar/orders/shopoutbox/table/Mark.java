@@ -10,8 +10,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 
 /**
- * What is written to a row after an attempt. {@link ShopOutboxSql} lists the meanings of the two
- * numbers.
+ * What Kabar writes to a row of the shop's outbox after it has tried to apply the row. {@link
+ * ShopOutboxSql} lists the meanings of {@code dueAt} and {@code waited}.
  *
  * @param erased whether the payload is an erased person's, and must be removed
  */
@@ -77,7 +77,7 @@ public record Mark(
     return failed(row, error, takenOf(row), row.failedWith());
   }
 
-  /** The wait replaces any address hash, because version 0.7.0 would read a hash as a wait. */
+  /** The wait replaces any address hash, because {@code waited_ms} holds only one of the two. */
   public static Mark postponed(Row row, String reason, long dueAt, long waited) {
     return new Mark(row, "waiting", reason, takenOf(row), dueAt, waited, false);
   }

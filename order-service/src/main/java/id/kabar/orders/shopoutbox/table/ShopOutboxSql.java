@@ -19,7 +19,7 @@ import id.kabar.orders.recovery.RowOutcomeSql;
  * recovering   -1                    0
  * postponed    the next attempt      the wait so far
  * failed       0                     an AddressHash, which is 0 or negative
- * done         when it became done   1 if recorded; 0 if erased, or marked by 0.3.0
+ * done         when it became done   1 if recorded; 0 if erased, or older than applied_row
  * </pre>
  */
 public final class ShopOutboxSql {
