@@ -168,7 +168,12 @@ class ReadmeIT {
     }
     Files.createSymbolicLink(folder.resolve("templates"), TEMPLATES);
     String script =
-        "set -eu; cd \"$1\"; curl() { command curl --fail-with-body \"$@\"; }\n" + commands;
+        """
+        set -eu; cd "$1"
+        curl() { command curl --fail-with-body "$@"; }
+        kabar() { ./kabar "$@"; } # the production guides use the installed command
+        """
+            + commands;
     Run run = Script.run(ENVIRONMENT, List.of("sh", "-c", script, "sh", folder.toString()));
     assertThat(run.code()).as(run.output()).isZero();
     return run.output();
