@@ -204,6 +204,16 @@ enum Action {
   /** The other customer's parcel, whose email must not go to the first. */
   SHIP_UNDER_USED_NUMBER(Theme.RETENTION, 2),
 
+  /**
+   * The retention of personal data passes. With the target 1, the wait ends a day earlier; with the
+   * target 2, the latest backup precedes the expiry.
+   */
+  WAIT_FOR_EXPIRY(Theme.EXPIRY, 1),
+  /** An expired order is reported again, and its new reports are retried after a correction. */
+  REPORT_AFTER_EXPIRY(Theme.EXPIRY, 1),
+  /** A restore loses the correction of an expired order, and the reports that followed it. */
+  LOSE_CORRECTION_AFTER_EXPIRY(Theme.EXPIRY, 1),
+
   REQUEST(Theme.REQUESTS, 2),
   REQUEST_FOR_ANOTHER_RECIPIENT(Theme.REQUESTS, 1),
   REQUEST_STANDALONE(Theme.REQUESTS, 4),
@@ -253,6 +263,7 @@ enum Action {
     REQUESTS,
     ARRIVAL,
     RETENTION,
+    EXPIRY,
     ALWAYS
   }
 

@@ -89,6 +89,33 @@ final class Customer {
         .toList();
   }
 
+  /** Those of them that have not expired, and by which an erasure finds the order. */
+  List<String> unexpiredAddresses() {
+    return reports.stream()
+        .filter(each -> each.inKabar && each.setsAddress() && !each.hasExpiredData())
+        .filter(each -> !hasOnceExpired() || (each.is(Report.Type.CORRECTION) && !isExpired()))
+        .map(Report::address)
+        .toList();
+  }
+
+  /** Whether their order or standalone email has expired, and no correction has followed. */
+  boolean isExpired() {
+    return hasOnceExpired() && latestCorrectionInKabar().map(Report::hasExpiredData).orElse(true);
+  }
+
+  boolean hasOnceExpired() {
+    return reports.stream()
+        .anyMatch(each -> each.hasExpiredData() && (each.carriesOrder() || !hasOrder()));
+  }
+
+  Optional<Report> latestCorrectionInKabar() {
+    return all(Report.Type.CORRECTION).reversed().stream().filter(each -> each.inKabar).findFirst();
+  }
+
+  boolean mayBeErased() {
+    return all(Report.Type.ERASURE).stream().anyMatch(each -> !each.missed);
+  }
+
   boolean hasErasedInKabar(String formerAddress) {
     return all(Report.Type.ERASURE_OF_FORMER_ADDRESS).stream()
         .anyMatch(each -> each.inKabar && each.text("address").equals(formerAddress));

@@ -81,7 +81,7 @@ final class Erasures {
   private Optional<String> formerAddressOf(Customer customer) {
     return customer
         .formerAddress()
-        .filter(customer.addressesInKabar()::contains)
+        .filter(customer.unexpiredAddresses()::contains)
         .filter(
             former -> entrances.addressOf(customer).filter(it -> !it.equals(former)).isPresent());
   }
@@ -90,7 +90,7 @@ final class Erasures {
   private String addressOf(Customer customer) {
     return customer
         .rightAddress
-        .or(() -> entrances.addressOf(customer))
+        .or(() -> entrances.addressOf(customer).filter(_ -> !customer.isExpired()))
         .or(() -> successorOfErasedRecipient(customer))
         .or(
             () ->
@@ -133,6 +133,9 @@ final class Erasures {
         erasureOf(other, address, formerOnly).ifPresent(covered::add);
       }
     }
+    List<Report> missed = covered.stream().filter(each -> each.customer.isExpired()).toList();
+    covered.removeAll(missed);
+    missed.forEach(each -> each.state = State.ABANDONED);
     List<Customer> unknown =
         covered.stream()
             .filter(each -> each.is(ERASURE) && entrances.isUnknown(each.customer))
@@ -149,6 +152,10 @@ final class Erasures {
     }
     covered.forEach(each -> each.markRecorded(world.time.instant()));
     covered.forEach(each -> entrances.readErasedRows(each.customer));
+    shop.sharingAnAddressWith(erasure.customer).stream()
+        .filter(Customer::hasOnceExpired)
+        .forEach(entrances::readErasedRows);
+    missed.forEach(each -> noteMissed(each, address));
     for (Report each : covered) {
       if (each.is(ERASURE)) {
         dismissUnconnectedRows(each.customer, address);
@@ -160,6 +167,18 @@ final class Erasures {
     unknown.forEach(Customer::close);
     covered.forEach(guarantees.privacy::checkErasure);
     covered.stream().filter(each -> each.is(ERASURE)).forEach(this::checkNotRetried);
+  }
+
+  /** Limit: an erasure cannot find an expired order, so the manual forbids correcting it. */
+  private void noteMissed(Report erasure, String address) {
+    Customer customer = erasure.customer;
+    erasure.missed = true;
+    if (erasure.is(ERASURE)) {
+      operator.failedCorrections().stream()
+          .filter(each -> each.customer == customer)
+          .forEach(operator::dismiss);
+      guarantees.privacy.checkMissedErasure(customer, address);
+    }
   }
 
   /**
@@ -220,7 +239,7 @@ final class Erasures {
         entrances.isUnknown(other)
             ? other.reports.stream()
                 .anyMatch(each -> each.isOpenRow() && address.equals(each.address()))
-            : other.addressesInKabar().contains(address) || address.equals(addressOf(other));
+            : other.unexpiredAddresses().contains(address) || address.equals(addressOf(other));
     if (!hasHadIt || other.hasInKabar(ERASURE) || other.hasErasedInKabar(address)) {
       return Optional.empty();
     }

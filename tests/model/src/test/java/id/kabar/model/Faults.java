@@ -3,6 +3,7 @@ package id.kabar.model;
 import static id.kabar.model.Faults.Fault.ADDRESS_IN_DOUBT;
 import static id.kabar.model.Faults.Fault.CALL_INTERRUPTED;
 import static id.kabar.model.Faults.Fault.DATABASE_RESTARTED;
+import static id.kabar.model.Faults.Fault.DATA_EXPIRED;
 import static id.kabar.model.Faults.Fault.EVENT_LOST;
 import static id.kabar.model.Faults.Fault.LEDGER_LOST;
 import static id.kabar.model.Faults.Fault.NOT_ARRIVED;
@@ -36,6 +37,8 @@ final class Faults {
     NOT_ARRIVED,
     TEMPLATES_MISSING,
     ADDRESS_IN_DOUBT,
+    /** Its data has expired, or a restore has lost it and returned its order to the expiry. */
+    DATA_EXPIRED,
     /** Neither the outbox, Kafka's unread records nor the ledger had its event after a loss. */
     EVENT_LOST,
     /** Its event existed before the ledger was verified on a new server. */
@@ -88,8 +91,11 @@ final class Faults {
       if (Brands.lacksTemplates(report)) {
         lasting.add(Map.entry(report, TEMPLATES_MISSING));
       }
-      if (!report.body.containsKey("to") && report.customer.isAddressInDoubt()) {
+      if (!report.hasOwnRecipient() && report.customer.isAddressInDoubt()) {
         lasting.add(Map.entry(report, ADDRESS_IN_DOUBT));
+      }
+      if (report.hasExpiredData() || (report.lost && report.customer.isExpired())) {
+        lasting.add(Map.entry(report, DATA_EXPIRED));
       }
     }
     return lasting;
@@ -124,7 +130,10 @@ final class Faults {
       case "REQUEST_LOST" -> met.contains(REPORT_LOST);
       case "UNEXPECTED" -> hasLostItsFiles(email);
       // Limit: a lost event has no content to replay until its lost report is repeated.
-      case "POISON" -> hasLostItsFiles(email) || met.containsAll(Set.of(EVENT_LOST, REPORT_LOST));
+      case "POISON" ->
+          hasLostItsFiles(email)
+              || met.containsAll(Set.of(EVENT_LOST, REPORT_LOST))
+              || lastedUntil(email, DATA_EXPIRED, failedAt);
       default -> false;
     };
   }

@@ -18,6 +18,12 @@ enum Guarantee {
   ERASED_DATA_IS_GONE,
   /** Support sees only the {@code to} of a mistyped email's row, and Kabar keeps no copy. */
   REJECTED_RECIPIENT_STAYS_IN_SHOP,
+  /** Neither early nor late, and only a correction brings an address back. */
+  DATA_EXPIRES_ON_TIME,
+  EXPIRED_DATA_IS_GONE,
+  /** It can be neither previewed nor resent. */
+  EXPIRED_EMAIL_IS_UNAVAILABLE,
+  EXPIRY_IS_NO_ERASURE,
   NO_EMAIL_AFTER_EXPIRY,
   SECRET_IS_KEPT,
   MESSAGE_ARRIVES_AS_WRITTEN,

@@ -13,6 +13,7 @@ final class Guarantees {
   final Privacy privacy;
   final Accounts accounts;
   final Expiries expiries;
+  final ExpiredData expiredData;
   final Brands brands;
   final Messages messages;
   final TableHistory history;
@@ -36,6 +37,7 @@ final class Guarantees {
     views = new Views(world);
     accounts = new Accounts(world, shop, ledger, views, faults);
     expiries = new Expiries(world, shop, views, duplicates);
+    expiredData = new ExpiredData(world, shop, views, ledger);
     brands = new Brands(world, views);
     messages = new Messages(world, shop, views, ledger);
     resends = new Resends(world, shop, ledger, duplicates);

@@ -40,7 +40,7 @@ record NewestReports(World world, Shop shop) {
           customer,
           "address",
           order.required("customerEmail").asString(),
-          applied.getLast().address());
+          customer.isExpired() ? ExpiredData.PLACEHOLDER : applied.getLast().address());
     }
   }
 

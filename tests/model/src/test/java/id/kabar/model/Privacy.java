@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that emails reach only the right person, and that an erasure is complete. */
+/** Checks that emails reach only the right person, and that erased and expired data is gone. */
 final class Privacy {
 
   private final World world;
@@ -29,10 +29,11 @@ final class Privacy {
         customer.all(Report.Type.ERASURE).stream()
             .noneMatch(each -> each.isBindingAt(message.at())),
         report::toString);
+    Guarantee.RIGHT_RECIPIENT.require(
+        !customer.isExpired() || report.hasExpiredData() || report.hasOwnRecipient() || report.lost,
+        () -> report + " was mailed without a correction of its expired order");
     List<String> right =
-        report.body.containsKey("to")
-            ? List.of(report.text("to"))
-            : addressesFor(report, message.at());
+        report.hasOwnRecipient() ? List.of(report.text("to")) : addressesFor(report, message.at());
     Guarantee.RIGHT_RECIPIENT.require(
         right.contains(message.content().to())
             || message.email().equals(customer.redirects.get(message.content().to())),
@@ -107,6 +108,68 @@ final class Privacy {
     requireGone(dataOf(erasure), Set.of());
   }
 
+  /** It still removes the address from the shop's rows, waiting emails and dead letters. */
+  void checkMissedErasure(Customer customer, String address) {
+    requireGone(withoutShared(customer, List.of(address)), Set.of());
+  }
+
+  /**
+   * Call it after the scheduled tasks. Limit: a waiting email keeps its event, and so does a dead
+   * letter until 30 days after it was closed. The shop's table has a retention of its own.
+   */
+  void checkExpiredData() {
+    List<String> data =
+        shop.customers().stream()
+            .filter(Customer::hasOnceExpired)
+            .flatMap(this::expiredDataOf)
+            .toList();
+    if (data.isEmpty()) {
+      return;
+    }
+    List<String> tables =
+        Stream.of(world.orders, world.notifications)
+            .flatMap(each -> each.tablesWith(data).stream())
+            .filter(table -> !table.equals("inbox"))
+            .filter(table -> !table.equals("dead_letter") || isInOldDeadLetter(data))
+            .toList();
+    Guarantee.EXPIRED_DATA_IS_GONE.require(
+        tables.isEmpty(), () -> "one of " + data + " is in " + tables);
+  }
+
+  /** Without what another order, a later correction or a later email has stored. */
+  private Stream<String> expiredDataOf(Customer customer) {
+    boolean hasLaterEmail =
+        customer.reports.stream()
+            .anyMatch(each -> each.inKabar && each.hasOwnRecipient() && !each.hasExpiredData());
+    List<String> data =
+        new ArrayList<>(
+            customer.isExpired() && !hasLaterEmail ? allDataOf(customer) : customer.addresses());
+    for (Customer each : shop.sharingAnAddressWith(customer)) {
+      data.removeAll(each.hasOnceExpired() ? laterAddressesOf(each) : each.addresses());
+    }
+    return data.stream();
+  }
+
+  private static List<String> laterAddressesOf(Customer customer) {
+    return customer.all(Report.Type.CORRECTION).stream()
+        .filter(each -> !each.hasExpiredData() && !customer.isExpired())
+        .map(Report::address)
+        .toList();
+  }
+
+  private boolean isInOldDeadLetter(List<String> data) {
+    Instant cutOff = world.time.instant().minus(Retention.CLOSED_DEAD_LETTER_PAYLOAD);
+    return world
+        .notifications
+        .superuser() // whose session shows bytes as text
+        .sql("select d::text from dead_letter d where settled_at < cast(? as timestamptz)")
+        .param(cutOff.toString())
+        .query(String.class)
+        .list()
+        .stream()
+        .anyMatch(row -> data.stream().anyMatch(row::contains));
+  }
+
   private boolean isFormerOfKeptOrder(String address) {
     return shop.customers().stream()
         .anyMatch(each -> each.hasErasedInKabar(address) && !each.hasInKabar(Report.Type.ERASURE));
@@ -125,23 +188,30 @@ final class Privacy {
         exceptTables.containsAll(tables), () -> "one of " + data + " is in " + tables);
   }
 
-  /** Without the addresses of the orders that no erasure covers, such as later ones. */
   private List<String> dataOf(Report erasure) {
-    Customer customer = erasure.customer;
-    List<String> data = new ArrayList<>();
-    if (erasure.is(Report.Type.ERASURE)) {
-      data.addAll(List.of(customer.marker(), customer.mailbox("friend")));
-      data.addAll(customer.addresses());
-      data.addAll(customer.redirects.keySet());
-      customer.reports.stream().flatMap(MimeMessages::base64Of).forEach(data::add);
-    } else {
-      data.add(erasure.text("address"));
-    }
+    return withoutShared(
+        erasure.customer,
+        erasure.is(Report.Type.ERASURE)
+            ? allDataOf(erasure.customer)
+            : List.of(erasure.text("address")));
+  }
+
+  /** Without the addresses of the orders that no erasure covers, such as later ones. */
+  private List<String> withoutShared(Customer customer, List<String> all) {
+    List<String> data = new ArrayList<>(all);
     for (Customer other : shop.sharingAnAddressWith(customer)) {
       if (other != customer && !other.hasInKabar(Report.Type.ERASURE)) {
         data.removeIf(each -> other.addresses().contains(each) && !other.hasErasedInKabar(each));
       }
     }
+    return data;
+  }
+
+  private static List<String> allDataOf(Customer customer) {
+    List<String> data = new ArrayList<>(List.of(customer.marker(), customer.mailbox("friend")));
+    data.addAll(customer.addresses());
+    data.addAll(customer.redirects.keySet());
+    customer.reports.stream().flatMap(MimeMessages::base64Of).forEach(data::add);
     return data;
   }
 }

@@ -26,6 +26,8 @@ final class Rejections {
     /** Limit: a row cannot be recovered or retried once its payload has expired. */
     PAYLOAD_EXPIRED,
     CUSTOMER_ERASED,
+    /** It is new, and may cause an email to the address of an expired order. */
+    DATA_EXPIRED,
     /** Its order or payment is missing. */
     EARLY,
     REFUND_TOO_LARGE,
@@ -46,6 +48,9 @@ final class Rejections {
   static void justify(Report report, Instant now, Object rejection) {
     Set<Cause> causes = EnumSet.allOf(Cause.class);
     causes.removeIf(cause -> !applies(cause, report, now));
+    // An expiry justifies only the rejection that names it, and no other cause justifies that one.
+    boolean namesExpiry = rejection.toString().contains("The customer's data");
+    causes.removeIf(cause -> (cause == Cause.DATA_EXPIRED) != namesExpiry);
     report.markRejected(causes, now);
     Guarantee.VALID_REPORT_IS_ACCEPTED.require(!causes.isEmpty(), () -> report + ": " + rejection);
   }
@@ -61,6 +66,11 @@ final class Rejections {
                   || (report.lost
                       && report.insertedAt.isBefore(now.minus(Retention.DONE_PAYLOAD))));
       case CUSTOMER_ERASED -> report.is(CORRECTION, EMAIL) && customer.hasInKabar(ERASURE);
+      case DATA_EXPIRED ->
+          customer.isExpired()
+              && !report.inKabar
+              && !report.hasOwnRecipient()
+              && !report.possibleEmails().isEmpty();
       case EARLY ->
           isEarly(report) && (!isRow || report.insertedAt.plus(Retention.MAX_WAIT).isBefore(now));
       case REFUND_TOO_LARGE -> report.is(REFUND) && Edits.exceedsTotalInKabar(report);

@@ -98,6 +98,15 @@ final class Report {
   /** When the reader first began a poll with that row in the table. */
   Instant polledAt = Instant.MAX;
 
+  /** The latest time at which it may have changed its order or email in Kabar. */
+  Instant recordedAt = Instant.MIN;
+
+  /** When its personal data in {@code orders} last expired; null if it has not. */
+  Instant dataExpiredAt;
+
+  /** Whether this erasure has found nothing, because the customer's data had expired. */
+  boolean missed;
+
   /** Since when the shop's table keeps this requested correction or erasure. */
   Instant keptSince = Instant.MAX;
 
@@ -162,6 +171,15 @@ final class Report {
 
   boolean setsAddress() {
     return carriesOrder() || is(Type.CORRECTION);
+  }
+
+  /** Whether it requests an email that does not go to an order's customer. */
+  boolean hasOwnRecipient() {
+    return body.containsKey("to");
+  }
+
+  boolean hasExpiredData() {
+    return dataExpiredAt != null;
   }
 
   boolean isOpenRow() {
@@ -239,6 +257,9 @@ final class Report {
   }
 
   void markRecorded(Instant now) {
+    if (!inKabar || outOfTurn || overtaken) {
+      recordedAt = now;
+    }
     state = State.RECORDED;
     inKabar = true;
     rejections = Set.of();
@@ -269,6 +290,7 @@ final class Report {
         email == null ? customer + "/" + type.name().toLowerCase(Locale.ROOT) : email + "";
     return Stream.of(
             state,
+            hasExpiredData() ? "expired" : null,
             row == 0 ? null : "row " + row,
             body.getOrDefault("customerEmail", body.get("address")),
             body.containsKey("revision") ? "revision " + body.get("revision") : null,

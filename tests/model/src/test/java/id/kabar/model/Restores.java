@@ -1,5 +1,7 @@
 package id.kabar.model;
 
+import static java.util.stream.Collectors.toMap;
+
 import id.kabar.model.Faults.Fault;
 import id.kabar.model.Report.State;
 import id.kabar.model.RestorableDatabase.Backup;
@@ -7,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -24,6 +27,7 @@ final class Restores {
   private Backup orders;
   private Instant ordersBackedUpAt;
   private List<Report> inOrders;
+  private Map<Report, Instant> expiredInOrders;
   private Backup notifications;
   private long checkpoint;
 
@@ -58,6 +62,10 @@ final class Restores {
     orders = world.orders.backup();
     ordersBackedUpAt = world.time.instant();
     inOrders = shop.reports().stream().filter(each -> each.inKabar).toList();
+    expiredInOrders =
+        inOrders.stream()
+            .filter(Report::hasExpiredData)
+            .collect(toMap(each -> each, each -> each.dataExpiredAt));
   }
 
   void backUpNotifications() {
@@ -89,13 +97,25 @@ final class Restores {
     replaceOrders(orders);
     for (Report report : shop.reports()) {
       report.listedAt = report.listedAt.isBefore(ordersBackedUpAt) ? report.listedAt : Instant.MIN;
+      report.dataExpiredAt = expiredInOrders.get(report);
       if ((report.inKabar || report.interrupted) && !inOrders.contains(report)) {
         lose(report);
       }
     }
+    oweMissedErasures();
     shop.noteForgottenCorrections(); // the reader polls before this step ends
     shop.customers().forEach(each -> each.rightAddress = Optional.empty());
     noteLostEvents();
+  }
+
+  /** Limit: a restore brings expired data back, so an operator repeats the erasure. */
+  private void oweMissedErasures() {
+    for (Report erasure : shop.reports()) {
+      if (erasure.missed && !erasure.customer.hasOnceExpired()) {
+        erasure.missed = false;
+        erasure.state = State.OWED;
+      }
+    }
   }
 
   private void lose(Report report) {

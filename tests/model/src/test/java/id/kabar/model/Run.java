@@ -269,9 +269,11 @@ final class Run {
         entrances.readTableAndKeepHouse();
         if (world.link.up) {
           world.orderService.runScheduled(_ -> true);
+          guarantees.expiredData.follow();
         }
         sender.runScheduledTasks();
         guarantees.history.update();
+        guarantees.privacy.checkExpiredData();
       }
       case UPDATE_TABLE -> {
         entrances.readTableAndKeepHouse();
@@ -308,6 +310,10 @@ final class Run {
       case WAIT_A_WEEK -> passDays(8);
       case WAIT_A_MONTH -> passDays(31);
       case WAIT_A_QUARTER -> passDays(31, 31, 31);
+      case WAIT_FOR_EXPIRY -> waitForExpiry(step);
+      case REPORT_AFTER_EXPIRY -> SupportCases.reportAfterExpiry(step).forEach(this::apply);
+      case LOSE_CORRECTION_AFTER_EXPIRY ->
+          SupportCases.loseCorrectionAfterExpiry(step).forEach(this::apply);
       case PAY_UNDER_USED_NUMBER -> {
         // Limit: if a restore lost the first order, the other payment would take its number.
         Sequences.parse("START_SERVICES PAY_BY_ROW READ_TABLE BACK_UP_ORDERS").forEach(this::apply);
@@ -380,6 +386,7 @@ final class Run {
       case COMPARE_VIEWS -> {
         guarantees.views.check();
         guarantees.messages.checkViews();
+        guarantees.expiredData.checkViews();
         support.checkPartialSearches(shop.reports());
       }
 
@@ -482,12 +489,27 @@ final class Run {
   private void passDays(int... periods) {
     ROUTINE.forEach(this::apply);
     for (int days : periods) {
-      sender.pass(Duration.ofDays(days));
-      world.kafka.expireRecords();
-      apply(Action.RECONCILE);
-      apply(Action.RUN_SCHEDULED_TASKS);
+      passAndKeepHouse(Duration.ofDays(days));
     }
     apply(Action.BACK_UP);
+  }
+
+  private void passAndKeepHouse(Duration time) {
+    sender.pass(time);
+    world.kafka.expireRecords();
+    apply(Action.RECONCILE);
+    apply(Action.RUN_SCHEDULED_TASKS);
+  }
+
+  /** The job also runs a day before the newest data is due. */
+  private void waitForExpiry(Step step) {
+    passDays(31, (int) Retention.PERSONAL_DATA.toDays() - 32);
+    if (step.target() != 1) {
+      passAndKeepHouse(Duration.ofHours(25));
+    }
+    if (step.target() == 0) {
+      apply(Action.BACK_UP);
+    }
   }
 
   /** Limit: notification-service applies only the corrections that it has read. */

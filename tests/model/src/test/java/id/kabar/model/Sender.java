@@ -191,6 +191,11 @@ final class Sender {
 
   void runScheduledTasks() {
     world.notificationService.runScheduled(type -> !NOT_SIMULATED.matcher(type.getName()).find());
+    world // as if copied to the dead-letter topic, before which no payload is pruned
+        .notifications
+        .jdbc()
+        .sql("update dead_letter set dead_letter_partition = 0, dead_letter_offset = id")
+        .update();
     Pruning pruning = world.notificationService.beans().getBean(Pruning.class);
     pruning.pruneDeadLetters();
     pruning.pruneLedger(Retention.KAFKA);

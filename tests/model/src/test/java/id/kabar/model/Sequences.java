@@ -24,7 +24,7 @@ final class Sequences {
 
   /**
    * A seed selects one or two themes and only a few other actions, so that the steps that a fault
-   * needs meet often. Any 81 consecutive seeds cover every pair of themes.
+   * needs meet often. Any 100 consecutive seeds cover every pair of themes.
    */
   static List<Step> random(long seed) {
     var random = new SplittableRandom(seed);

@@ -35,8 +35,14 @@ final class Support {
   /** Repeats the receipt. */
   void resend(Customer customer) {
     if (postToOrder(customer, "/emails", Map.of("reason", "requested", "key", newKey()))) {
-      guarantees.duplicates.permitResend(new EmailName(customer.number, "receipt", ""));
+      noteResentReceipt(customer);
     }
+  }
+
+  private void noteResentReceipt(Customer customer) {
+    var receipt = new EmailName(customer.number, "receipt", "");
+    guarantees.expiredData.checkNotResent(receipt);
+    guarantees.duplicates.permitResend(receipt);
   }
 
   /** Also sends again what has failed. */
@@ -79,7 +85,7 @@ final class Support {
               customer,
               "/emails",
               Map.of("reason", "typo", "to", address, "correctAddress", true, "key", newKey()))) {
-            guarantees.duplicates.permitResend(new EmailName(customer.number, "receipt", ""));
+            noteResentReceipt(customer);
           }
         });
   }
@@ -193,6 +199,9 @@ final class Support {
     if (reply.succeeded()) {
       guarantees.resends.noteSentByPerson(each -> each.equals(nameOf(email)));
     }
+    if (reply.succeeded() && !fields.isEmpty()) { // otherwise it may replay a dead letter
+      guarantees.expiredData.checkNotResent(nameOf(email));
+    }
     if (reply.succeeded() && warned) {
       guarantees.duplicates.permitForcedReplay(Views.idOf(email));
     }
@@ -254,6 +263,7 @@ final class Support {
     return world.link.up
         && customer.isRecorded()
         && !customer.hasUnreportedOrder()
+        && !customer.isExpired()
         && !customer.hasOpenCorrection()
         && !customer.has(Report.Type.ERASURE);
   }
@@ -281,7 +291,7 @@ final class Support {
   void checkPartialSearches(List<Report> reports) {
     Stream<String> reported =
         reports.stream().flatMap(each -> Stream.of(each.text("to"), each.text("customerEmail")));
-    Stream.concat(reported, Stream.of("erased@kabar.invalid"))
+    Stream.concat(reported, Stream.of("erased@kabar.invalid", ExpiredData.PLACEHOLDER))
         .filter(
             address -> world.link.up && address != null && address.matches("[\\w.-]+@\\w+\\.\\w+"))
         .distinct()

@@ -51,6 +51,32 @@ final class SupportCases {
             : "MAIL_ROW CORRECT_AND_RESEND SEND ERASE_FORMER_ADDRESS UPDATE_TABLE");
   }
 
+  /**
+   * The target selects who corrects the address, or that the customer is erased instead. For a row,
+   * the parcel's email is still waiting at the expiry.
+   */
+  static List<Step> reportAfterExpiry(Step step) {
+    return Sequences.parse(
+        step.pick(List.of("PAY SEND", "ORDER_CASH_ON_DELIVERY:2", "PAY_BY_ROW")).orElseThrow()
+            + " SHIP_OR_TRACK ACCEPT_RESTORE WAIT_FOR_EXPIRY"
+            + " REPEAT_REPORTS REVISE SHIP_OR_TRACK RUN_SCHEDULED_TASKS RESEND "
+            + step.pick(List.of("CORRECT_AND_RESEND REPEAT_LOST_ORDERS", "CORRECT", "ERASE"))
+                .orElseThrow()
+            + " RETRY_ALL_ROWS READ_TABLE "
+            + SEND);
+  }
+
+  /** A row corrects the address for the target 1. The backup of the target 2 has the old data. */
+  static List<Step> loseCorrectionAfterExpiry(Step step) {
+    return Sequences.parse(
+        "PAY_BY_ROW ACCEPT_RESTORE WAIT_FOR_EXPIRY:%d REFUND READ_TABLE %s RETRY_ALL_ROWS SHIP_OR_TRACK READ_TABLE %s %s"
+            .formatted(
+                step.target() == 2 ? 2 : 0,
+                step.target() == 1 ? "CORRECT_BY_ROW" : "CORRECT_AND_SEND_FAILED",
+                SEND,
+                step.target() == 0 ? "LOSE_ORDERS" : "LOSE_SERVER"));
+  }
+
   private static List<Step> withBackup(Step step, String... stages) {
     List<String> steps = new ArrayList<>(List.of(stages));
     steps.add(1 + step.target() % stages.length, "BACK_UP");
