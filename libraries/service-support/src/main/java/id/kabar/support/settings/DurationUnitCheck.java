@@ -16,6 +16,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.boot.convert.DurationUnit;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.convert.ConversionFailedException;
 
 /**
  * Spring reads a duration without a unit as milliseconds, so "10" meant as seconds times out every
@@ -49,6 +50,21 @@ final class DurationUnitCheck
                 }
                 return super.onSuccess(name, target, binding, result);
               }
+
+              @Override
+              public @Nullable Object onFailure(
+                  ConfigurationPropertyName name,
+                  Bindable<?> target,
+                  BindContext binding,
+                  Exception error)
+                  throws Exception {
+                if (error instanceof ConversionFailedException
+                    && target.getType().toClass() == Duration.class) {
+                  throw new IllegalArgumentException(
+                      name + " is not a duration. Give a whole number with ms, s, m, h or d.");
+                }
+                return super.onFailure(name, target, binding, error);
+              }
             };
     context.getBeanFactory().registerSingleton("durationUnitCheck", advisor);
   }
@@ -67,8 +83,9 @@ final class DurationUnitCheck
             : DurationStyle.detectAndParse(usual.value()[0]).dividedBy(IMPLAUSIBLE_FACTOR);
     long number = value.toMillis();
     if (value.compareTo(minimum) < 0 && !LIBRARY_SETTING.matcher(name).matches()) {
+      String unit = name.endsWith("retention") ? "d" : "s";
       throw new IllegalArgumentException(
-          name + " has no unit. Add ms, s, m, h or d, as in " + number + "s.");
+          name + " has no unit. Add ms, s, m, h or d, as in " + number + unit + ".");
     }
     log.warn("{} has no unit and is read as {} milliseconds. Add ms, s, m, h or d.", name, number);
   }

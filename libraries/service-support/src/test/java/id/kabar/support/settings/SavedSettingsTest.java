@@ -41,7 +41,8 @@ class SavedSettingsTest {
       @DefaultValue("default") String name,
       @DefaultValue("8") int poolSize,
       @DefaultValue("3s") Duration timeout,
-      @Nullable Duration delay) {}
+      @Nullable Duration delay,
+      @Nullable Duration retention) {}
 
   @EnableConfigurationProperties(Shop.class)
   static class Application {
@@ -83,7 +84,7 @@ class SavedSettingsTest {
     String file = file("shop.pool-size=3\nshop.timeout=\n".getBytes(UTF_8));
 
     assertThat(start(Map.of("SHOP_POOL_SIZE", ""), file, "--shop.name="))
-        .isEqualTo(new Shop("default", 3, Duration.ofSeconds(3), null));
+        .isEqualTo(new Shop("default", 3, Duration.ofSeconds(3), null, null));
   }
 
   @Test
@@ -105,7 +106,7 @@ class SavedSettingsTest {
         file("shop.name=${NAME}\nshop.pool-size=${SIZE:}\nshop.delay=${DELAY}".getBytes(UTF_8));
 
     assertThat(start(Map.of("NAME", "", "DELAY", "'2s'"), file))
-        .isEqualTo(new Shop("default", 8, Duration.ofSeconds(3), Duration.ofSeconds(2)));
+        .isEqualTo(new Shop("default", 8, Duration.ofSeconds(3), Duration.ofSeconds(2), null));
   }
 
   @ParameterizedTest
@@ -158,6 +159,14 @@ class SavedSettingsTest {
   void rejectsADurationThatWasNotMeantAsMilliseconds(String name, int number) {
     assertThatThrownBy(() -> start(Map.of(), "--" + name + "=" + number))
         .hasStackTraceContaining(name + " has no unit");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"730, as in 730d", "2y, 'with ms, s, m, h or d'", "1.5d, a whole number"})
+  void namesTheUnitsOfARetention(String value, String advice) {
+    assertThatThrownBy(() -> start(Map.of(), "--shop.retention=" + value))
+        .rootCause()
+        .hasMessageContainingAll("shop.retention", advice);
   }
 
   @Test
