@@ -1,6 +1,6 @@
 package id.kabar.orders.expiry;
 
-/** The statements of {@link PersonalDataExpiry}. */
+/** The statements of this package. */
 final class ExpirySql {
 
   static final String EARLIER_NOW = "select least(now(), ?)";
@@ -47,6 +47,15 @@ final class ExpirySql {
       update email_request
       set recipient = 'expired@kabar.invalid', concerns = null, data = null, data_expired = true, data_expired_at = :now
       where id = any(:emails)
+      """;
+
+  /** With min, because for exists the planner would scan a table in the hope of an early match. */
+  static final String ANY_OLDER =
+      """
+      select (select min(created_at) from expiring_order where created_at < before and latest_record_at < before) is not null
+          or (select min(created_at) from email_request
+              where created_at < before and recipient not in ('erased@kabar.invalid', 'expired@kabar.invalid')) is not null
+      from (select now() - cast(:age as interval)) as cutoff (before)
       """;
 
   private ExpirySql() {}

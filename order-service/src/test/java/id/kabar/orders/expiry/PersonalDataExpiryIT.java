@@ -44,6 +44,7 @@ class PersonalDataExpiryIT {
 
   @Autowired Shop shop;
   @Autowired PersonalDataExpiry expiry;
+  @Autowired ExpiryDiagnostic doctor;
   @Autowired PersonalDataSettings settings;
   @Autowired JdbcClient jdbc;
   @Autowired TransactionTemplate transaction;
@@ -294,6 +295,20 @@ class PersonalDataExpiryIT {
     recovery.acceptRestore("test");
     expiry.expire();
     assertThat(addressOf(id)).isEqualTo(EXPIRED);
+  }
+
+  @Test
+  void doctorWarnsOfOverdueOrdersAndEmails() {
+    List<Runnable> reports =
+        List.of(() -> pay(""), () -> shop.report("/emails", EMAIL, 1, "private", ""));
+    for (Runnable report : reports) {
+      report.run();
+      letPass(364);
+      assertThat(doctor.run().toString()).contains("No order or requested email is overdue");
+      letPass(2);
+      assertThat(doctor.run().toString()).contains("older than orders.personal-data.retention");
+      expireAfter(0);
+    }
   }
 
   @Test
