@@ -137,7 +137,7 @@ public final class Erase implements Callable<Integer> {
       Terminal.caution(
           pending.isString()
               ? "Nothing matched %s in Kabar's own tables."
-              : "Nothing matched %s among the orders and emails. Check the spelling; the customer may already have been erased.",
+              : "Nothing matched %s among the orders and emails. Check the spelling; the customer may already have been erased, or their data may have expired.",
           address);
       return;
     }
