@@ -9,6 +9,7 @@ import static org.mockito.Mockito.withSettings;
 import id.kabar.model.SimulatedKafka;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 
 /** Connects the service to a simulated Kafka. */
 public final class GivenKafka {
@@ -33,6 +34,8 @@ public final class GivenKafka {
         .when(topics)
         .read(any(), any());
     return Map.of(
+        "listenerRegistry",
+        new KafkaListenerEndpointRegistry(),
         "kafkaCheckpointCopy", kafka, "consumerProgress", progress, "eventTopics", topics);
   }
 }
