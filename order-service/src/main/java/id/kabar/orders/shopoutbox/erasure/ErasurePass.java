@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -120,12 +121,13 @@ final class ErasurePass {
     if (!isAnotherPersons(row, payload)) {
       ofErased.add(row);
     }
-    if (row.isDone()
-        && row.is("correction")
+    if (row.is("correction")
         && first.createsOrder()
         && !first.disputed()
         && !ofErased.contains(first)) {
       correctedFirstRows.add(first);
+      // In a short pass, the order may still turn out to have an earlier row that is done.
+      Optional.ofNullable(row.report().orderNumber()).ifPresent(mentionedOrders::add);
     }
   }
 

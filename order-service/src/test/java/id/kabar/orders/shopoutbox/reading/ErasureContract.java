@@ -128,6 +128,36 @@ interface ErasureContract extends ShopOutboxSteps {
   }
 
   @Test
+  default void erasureCoversAFailedFirstReportWhoseCorrectionToTheAddressHasFailed() {
+    insert("payment", "A", PAID.replace("ani", "typo").replace("100", "-1"));
+    insert("order", "A", PAID.replace("ani", prefix() + "x"));
+    drain();
+    insert("correction", "A", correctionTo(prefix() + "x").replace("}", ", \"unknown\": 1}"));
+    drain();
+    assertThat(column("status")).containsExactly("failed", "done", "failed");
+
+    erase(kabar(), false);
+
+    assertThat(column("payload")).containsOnlyNulls();
+    assertThat(column("status")).containsExactly("failed", "done", "done");
+  }
+
+  @Test
+  default void erasureDoesNotTakeAnotherPersonsRowForTheFirstIfACorrectionHasFailed() {
+    insert("order", "A", PAID.replace("ani", prefix() + "x"));
+    String ofAnotherPerson = PAID.replace("100", "-1");
+    insert("payment", "A", ofAnotherPerson);
+    drain();
+    insert("correction", "A", correctionTo(prefix() + "x").replace("}", ", \"unknown\": 1}"));
+    drain();
+    assertThat(column("status")).containsExactly("done", "failed", "failed");
+
+    erase(kabar(), false);
+
+    assertThat(column("payload")).containsExactly(null, json("A", ofAnotherPerson), null);
+  }
+
+  @Test
   default void erasureDoesNotRedirectACorrectionBackToTheAddress() {
     String correction = "{\"orderNumber\": \"#\", \"customerEmail\": \"ani@example.com\"}";
     insertDone("payment", "A", PAID.replace("ani", prefix() + "x"));
