@@ -89,6 +89,8 @@ class Erasures {
       waiting = Math.max(waiting, scan(WAITING, UUID.class, LOWEST_ID, theirs, fromWaiting));
     }
     data.eraseFromReasons(customer.address());
+    // Only the list leads to an email with a former address, if a restore gave its order a new id.
+    tasks.runErasures(this::eraseListed);
     return new Counts(waiting, deadLetters);
   }
 
