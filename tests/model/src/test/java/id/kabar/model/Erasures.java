@@ -159,6 +159,7 @@ final class Erasures {
     for (Report each : covered) {
       if (each.is(ERASURE)) {
         dismissUnconnectedRows(each.customer, address);
+        dismissDisputedRows(each.customer);
       } else {
         noteReaddressedRows(each);
       }
@@ -192,6 +193,33 @@ final class Erasures {
         .filter(each -> !customer.addressesInKabar().contains(each.addressAsRead()))
         .filter(each -> customer.reports.stream().anyMatch(it -> it.row > 0 && it.row < each.row))
         .forEach(operator::dismiss);
+  }
+
+  /**
+   * Limit: even the order's first row stays if it disputes the number, because it may be a second
+   * customer's. The manual has an operator dismiss it.
+   */
+  private void dismissDisputedRows(Customer customer) {
+    customer.reports.stream()
+        .filter(each -> each.state == State.FAILED_ROW)
+        .filter(each -> each.rejections.contains(Rejections.Cause.OTHER_ADDRESS))
+        .filter(this::hasDisputeInKabar)
+        .forEach(operator::dismiss);
+  }
+
+  /** Limit: it reads Kabar's tables, because the row may have failed for another of its causes. */
+  private boolean hasDisputeInKabar(Report failed) {
+    return world
+        .orders
+        .jdbc()
+        .sql(
+            """
+            select exists (select from rejected_report r join rejected_row on report_id = r.id
+                           where starts_with(row_key, ?) and disputed_address is not null)
+            """)
+        .param(failed.row + "@")
+        .query(Boolean.class)
+        .single();
   }
 
   /**

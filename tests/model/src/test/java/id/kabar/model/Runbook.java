@@ -104,9 +104,18 @@ final class Runbook {
     List<Report> corrections = customer.all(Report.Type.CORRECTION);
     List<Report> owed = corrections.stream().filter(each -> each.state == State.OWED).toList();
     owed.forEach(this::post);
+    owed.stream().filter(each -> each.inKabar).forEach(Runbook::oweErasureOfItsAddress);
     if (owed.stream().anyMatch(each -> each.inKabar) && !owed.contains(corrections.getLast())) {
       post(shop.correct(customer, customer.address()));
     }
+  }
+
+  /** A correction stores its address anew, so the runbook has the erasure follow it. */
+  private static void oweErasureOfItsAddress(Report correction) {
+    correction.customer.all(Report.Type.ERASURE_OF_FORMER_ADDRESS).stream()
+        .filter(each -> each.state == State.RECORDED)
+        .filter(each -> each.text("address").equals(correction.address()))
+        .forEach(each -> each.state = State.OWED);
   }
 
   private void post(Report correction) {

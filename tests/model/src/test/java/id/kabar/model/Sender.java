@@ -80,9 +80,28 @@ final class Sender {
   void send(Response response) {
     world.provider.respond(response);
     for (claim(); !claimed.isEmpty(); claimDue()) {
+      boolean probes = claimed.stream().anyMatch(ClaimedEmail::probe);
       finishClaims();
+      if (probes) {
+        passEndOfPause();
+      }
     }
     world.provider.respond(Response.ACCEPT);
+  }
+
+  /**
+   * A skipped probe permits the next one after the current instant, which a real clock leaves at
+   * once. Limit: it reads Kabar's table, so that time moves in no other case.
+   */
+  private void passEndOfPause() {
+    if (world
+        .notifications
+        .jdbc()
+        .sql("select (shut_until = now()) is true from provider")
+        .query(Boolean.class)
+        .single()) {
+      world.time.advance(Duration.ofMillis(1));
+    }
   }
 
   /** The first call's address is rejected, and the action runs before that result is recorded. */
