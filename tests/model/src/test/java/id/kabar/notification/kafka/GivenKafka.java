@@ -36,6 +36,11 @@ public final class GivenKafka {
     return Map.of(
         "listenerRegistry",
         new KafkaListenerEndpointRegistry(),
-        "kafkaCheckpointCopy", kafka, "consumerProgress", progress, "eventTopics", topics);
+        "kafkaCheckpointCopy",
+        kafka,
+        "consumerProgress",
+        progress,
+        "eventTopics",
+        topics);
   }
 }
