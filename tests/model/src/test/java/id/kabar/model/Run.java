@@ -462,7 +462,7 @@ final class Run {
   /** notification-service reads the list at the end of the delay, and does not see it yet. */
   private void commitCorrectionLate(Step step) {
     Duration delay = Duration.ofSeconds(170);
-    sender.finishClaims();
+    guarantees.faults.during(sender::finishClaims);
     guarantees.checkAfterStep(); // those emails precede the correction
     world.advance(delay);
     world.readCorrections();
