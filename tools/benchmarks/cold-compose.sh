@@ -41,7 +41,7 @@ measure() {
   local up rates='' errors=0 window result paid failed memory restart
   up=$(seconds compose up --detach --wait --no-build)
   for window in $(seq "${WINDOWS:-1}"); do
-    result=$(wrk -t1 -c16 -d20s --timeout 20s -s "$load" "$orders" -- 1 0 1000000 "W$window" | grep '^result')
+    result=$(wrk -t1 -c16 -d20s --timeout 20s -s "$load" "$orders" -- 1 0 "W$window" | grep '^result')
     read -r _ paid failed _ <<<"$result"
     rates+="$((paid / 20)) " errors=$((errors + failed))
   done
