@@ -110,7 +110,7 @@ final class Runbook {
     }
   }
 
-  /** A correction stores its address anew, so the runbook has the erasure follow it. */
+  /** A correction stores its address again, so the runbook has the erasure follow it. */
   private static void oweErasureOfItsAddress(Report correction) {
     correction.customer.all(Report.Type.ERASURE_OF_FORMER_ADDRESS).stream()
         .filter(each -> each.state == State.RECORDED)
