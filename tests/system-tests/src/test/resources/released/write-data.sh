@@ -48,7 +48,7 @@ refund() { post refunds "$(about "$1" 'reference: "1", amount: 800')"; }
 
 write_finished_emails() {
   http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 422, "address": "^(rejected|attention|erased2)"}'
-  for name in erased2 mailed1 mailed2 rejected1 erased1 cancelled1; do pay $name; done
+  for name in erased2 mailed1 mailed2 rejected1 erased1 cancelled1 aged1; do pay $name; done
   ship mailed1
   refund mailed1
   post orders "$(order pending1)"
@@ -75,6 +75,13 @@ write_old_failed_row() {
   row payment "$(order expired1 'totalAmount: 269000')"
   await_count shop 2 "kabar_outbox where status = 'failed'"
   sql shop "update kabar_outbox set processed_at = now() - interval '31 days' where order_number = 'R/expired1'"
+}
+
+# Its personal data expires a minute after the next start.
+age_order() {
+  local ago="- interval '731 days'"
+  sql orders "update orders set created_at = created_at $ago, paid_at = paid_at $ago, payment_recorded_at = payment_recorded_at $ago,
+    last_event_at = last_event_at $ago where order_number = 'R/aged1'"
 }
 
 # Over SMTP, this fault is a 554 that names no cause. Without the accepted email in between, the third refusal would suspend sending.
@@ -145,9 +152,11 @@ trap 'kabar down --wipe; rm -r "$work"' EXIT
 up
 write_finished_emails
 write_old_failed_row
+age_order
 kabar down
-up --email smtp
+ORDERS_PERSONAL_DATA_RETENTION=730d up --email smtp
 await_count orders 1 expired_address
+await_count orders 1 "orders where expired_emails is not null"
 write_shared_refusal
 fill_inbox
 record_contracts order-service 15080 14080

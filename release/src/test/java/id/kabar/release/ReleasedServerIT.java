@@ -39,7 +39,7 @@ class ReleasedServerIT {
     }
   }
 
-  private static final Released LATEST = new Released("0.10.0", "72706e0");
+  private static final Released LATEST = new Released("0.11.0", "8cfdbbd");
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
   static final List<Released> OLDER =
       List.of(
@@ -48,7 +48,8 @@ class ReleasedServerIT {
           new Released("0.5.0", "33e5667"),
           new Released("0.6.0", "9aaf265"),
           new Released("0.7.0", "95fbc1c"),
-          new Released("0.8.0", "b4995bc"));
+          new Released("0.8.0", "b4995bc"),
+          new Released("0.10.0", "72706e0"));
 
   static final List<Released> RESTORED = List.of(OLDEST, LATEST);
 

@@ -210,12 +210,37 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf72706e0OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("72706e0"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
       assertCompletesThePendingErasure(kabar);
       resumeAndAssertSharedRefusalAndExpiredAddress(
           kabar, Map.of("erased2", List.of()), List.of(ERASURE, CORRECTION, ERASURE));
     }
+  }
+
+  @Test
+  void dataOf8cfdbbdOpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("8cfdbbd"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      assertCompletesThePendingErasure(kabar);
+      resumeAndAssertSharedRefusalAndExpiredAddress(
+          kabar,
+          Map.of("erased2", List.of(), "aged1", List.of()),
+          List.of(ERASURE, CORRECTION, ERASURE));
+      assertExpiredOrderRecognizesItsCustomer(kabar);
+    }
+  }
+
+  /** Only the digest that the release has stored tells this order's customer from another. */
+  private static void assertExpiredOrderRecognizesItsCustomer(Kabar kabar) {
+    ServiceClient orders = kabar.shop().orders();
+    JsonNode order = orders.get("/orders?orderNumber=R/aged1").at("/orders/0");
+    assertThat(order.required("customerEmail").asString()).isEqualTo("expired@kabar.invalid");
+    assertThat(order.hasNonNull("dataExpiredAt")).isTrue();
+
+    var payment = paymentOf(order).asObject();
+    orders.call("POST", "/payments", payment.put("customerEmail", "aged1@example.com")).expect(200);
+    orders.call("POST", "/payments", payment.put("customerEmail", "other@example.com")).expect(409);
   }
 
   /** The release has listed this erasure and stored its task, but left the dead letter open. */

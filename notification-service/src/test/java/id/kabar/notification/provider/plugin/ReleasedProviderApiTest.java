@@ -86,7 +86,7 @@ class ReleasedProviderApiTest {
     "56b6b35, false, false, false",
     "5c86e2f, true, false, false",
     "20ffe7b, true, true, false",
-    "33e5667, true, true, true" // 9aaf265 to 72706e0 have the same example
+    "33e5667, true, true, true" // 9aaf265 to 8cfdbbd have the same example
   })
   void mailgunExampleCompilesAndSends(
       String release,
@@ -230,7 +230,7 @@ class ReleasedProviderApiTest {
     assertThat(JsonMapper.shared().writeValueAsString(email)).doesNotContain("instructions");
   }
 
-  /** The manuals of 5c86e2f to 72706e0 have the same example. */
+  /** The manuals of 5c86e2f to 8cfdbbd have the same example. */
   @Test
   void pickupExampleOf56b6b35CompilesAndLoads(@TempDir Path folder) throws IOException {
     build("56b6b35", "PickupEmail", folder);

@@ -94,7 +94,7 @@ class ReplayItemsIT {
   }
 
   /**
-   * 72706e0 has the statements of c500626, which cancels a job as 20ffe7b does. Older versions only
+   * 8cfdbbd has the statements of c500626, which cancels a job as 20ffe7b does. Older versions only
    * leave their jobs behind.
    */
   @ParameterizedTest
