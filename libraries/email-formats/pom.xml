@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>email-formats</artifactId>
-	<description>Reads MIME messages and file formats, and finds email addresses in text.</description>
+	<description>Rules without Spring: MIME messages, file formats, email addresses in text, and which connections require TLS.</description>
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- each service's bill of materials includes it -->

@@ -1,15 +1,17 @@
 package id.kabar.orders.shopoutbox.connection;
 
+import id.kabar.support.tls.RequiredTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /**
  * Translates the TLS parameters of other clients, as hosting providers print them. Both drivers
- * ignore unknown parameters, and would connect without encryption or verification.
+ * ignore unknown parameters, and would connect without encryption or verification. A remote
+ * database is read over TLS unless the URL states a mode.
  */
 final class DriverUrl {
 
@@ -20,11 +22,8 @@ final class DriverUrl {
     String mode = postgres ? "sslmode" : "sslMode";
     String authority = postgres ? "sslrootcert" : "serverSslCert";
     String[] parts = url.replaceFirst("^jdbc:mysql:", "jdbc:mariadb:").split("\\?", 2);
-    if (parts.length == 1) {
-      return parts[0];
-    }
     Map<String, String> parameters = new LinkedHashMap<>();
-    for (String parameter : parts[1].split("&", -1)) {
+    for (String parameter : (parts.length == 1 ? "" : parts[1]).split("&", -1)) {
       String[] pair = parameter.split("=", 2);
       String value = pair.length == 2 ? pair[1] : "";
       switch (normalized(pair[0])) {
@@ -57,9 +56,12 @@ final class DriverUrl {
         && (publicAuthority || !hasCertificateFiles(parameters))) {
       parameters.putIfAbsent("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
     }
-    return parameters.entrySet().stream()
-        .map(it -> it.getKey() + "=" + it.getValue())
-        .collect(Collectors.joining("&", parts[0] + "?", ""));
+    if (RequiredTls.forDatabase(url)) { // unverified: most managed databases have a private CA
+      parameters.putIfAbsent(mode, mode("require", postgres));
+    }
+    StringJoiner translated = new StringJoiner("&", parts[0] + "?", "").setEmptyValue(parts[0]);
+    parameters.forEach((name, value) -> translated.add(name + "=" + value));
+    return translated.toString();
   }
 
   /**

@@ -32,7 +32,7 @@ public record Fault(Kind kind, String detail, String fix) {
     TLS_FAILED(
         "3159",
         "No TLS connection to the shop's database could be established",
-        "Check that the server has TLS enabled, and that orders.shop-outbox.url names the host in its certificate and, unless that is public, its CA: ?sslmode=verify-full&sslrootcert=FILE (PostgreSQL) or ?sslMode=verify-full&serverSslCert=FILE. MySQL's generated certificate needs sslMode=verify-ca with its ca.pem. channel_binding=require needs a SCRAM password."),
+        "Check that the server has TLS enabled; to read a remote database without TLS on a trusted network, add ?sslmode=disable to orders.shop-outbox.url. To verify the server, check that the URL names the host in its certificate and, unless that is public, its CA: ?sslmode=verify-full&sslrootcert=FILE (PostgreSQL) or ?sslMode=verify-full&serverSslCert=FILE. MySQL's generated certificate needs sslMode=verify-ca with its ca.pem. channel_binding=require needs a SCRAM password."),
     STOPPED(
         "",
         "Kabar has stopped connecting, because more failed handshakes would make the shop's database block this host",

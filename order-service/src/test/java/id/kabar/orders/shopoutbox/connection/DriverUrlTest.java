@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DriverUrlTest {
 
@@ -46,5 +47,45 @@ class DriverUrlTest {
   void translatesForPostgres(String given, String expected) {
     assertThat(DriverUrl.of("jdbc:postgresql://db/shop?" + given))
         .isEqualTo("jdbc:postgresql://db/shop?" + expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          jdbc:postgresql://db.example.com/shop                     | ?sslmode=require
+          jdbc:postgresql://10.0.0.5:5432/shop?currentSchema=ssl    | &sslmode=require
+          jdbc:postgresql://[2001:db8::1]:5432/shop                 | ?sslmode=require
+          jdbc:postgresql://[2001:db8::1]/shop                      | ?sslmode=require
+          jdbc:postgresql://db:5432,standby.example.com:5432/shop   | ?sslmode=require
+          jdbc:postgresql://localhost/shop?host=db.example.com      | &sslmode=require
+          jdbc:postgresql://127.example.com/shop                    | ?sslmode=require
+          jdbc:postgresql://167772165/shop                          | ?sslmode=require
+          jdbc:postgresql://db.example.com/shop?sslcert=/client.pem | &sslmode=require
+          jdbc:mariadb://db.example.com:3306/shop                   | ?sslMode=trust
+          jdbc:mariadb:sequential://db,db2.example.com/shop         | ?sslMode=trust
+          jdbc:mariadb://address=(host=db.example.com)(port=1)/shop | ?sslMode=trust
+          jdbc:mariadb://address=(host=127.0.0.1)(port=1)/shop      | ''
+          jdbc:mariadb://db.example.com/shop?useSSL=false           | ''
+          jdbc:mariadb://db.example.com/shop?useSsl=true            | ''
+          jdbc:mariadb://db.example.com/shop?sslMode=disable        | ''
+          jdbc:postgresql://db.example.com/shop?sslmode=prefer      | ''
+          jdbc:postgresql://shop-db:5432/shop.v2                    | ''
+          jdbc:postgresql://HOST.docker.internal:5432/shop          | ''
+          jdbc:postgresql://127.0.0.2/shop                          | ''
+          jdbc:postgresql://[::1]:5432/shop                         | ''
+          jdbc:postgresql://[::1]/shop                              | ''
+          jdbc:postgresql:shop                                      | ''
+          """)
+  void encryptsARemoteConnectionUnlessTheUrlStatesAMode(String given, String added) {
+    assertThat(DriverUrl.of(given)).isEqualTo(given + added);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ssl=false", "tls=0", "requireSSL=false"})
+  void acceptsOtherClientsWaysToSwitchTlsOff(String parameter) {
+    assertThat(DriverUrl.of("jdbc:mysql://db.example.com/shop?" + parameter))
+        .isEqualTo("jdbc:mariadb://db.example.com/shop");
   }
 }

@@ -66,6 +66,9 @@ abstract class InnoDbContract extends LostKeyContract {
     assertThat(queryAs(kabar, TLS_VERSION)).doesNotContain("TLS");
     assertThat(List.of(verified, "sslMode=trust", "ssl-mode=REQUIRED"))
         .allSatisfy(it -> assertThat(queryAs(at("localhost", it), TLS_VERSION)).contains("TLS"));
+    // The first host responds, so the driver never looks the remote one up.
+    String withRemoteStandby = kabar.jdbcUrl().replaceFirst(".*//([^/]+).*", "$1,db.invalid");
+    assertThat(queryAs(at(withRemoteStandby, ""), TLS_VERSION)).contains("TLS");
 
     assertTlsFails(at("127.0.0.1", verified));
     assertTlsFails(at("localhost", verified + ".missing"));

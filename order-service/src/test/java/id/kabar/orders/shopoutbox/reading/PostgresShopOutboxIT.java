@@ -291,6 +291,11 @@ class PostgresShopOutboxIT extends LostKeyContract {
     String verified = "sslmode=verify-full&sslrootcert=" + certificate.file();
     assertTlsFails(at("localhost", "ssl-mode=REQUIRED"));
     assertTlsFails(at("localhost", "channel_binding=require"));
+    String staysOnLoopback = "host=localhost"; // the driver prefers it to the URL's host
+    assertThat(doctor(at("db.invalid", staysOnLoopback)).toString())
+        .contains("No TLS connection", "sslmode=disable");
+    assertThat(queryAs(at("db.invalid", staysOnLoopback + "&sslmode=disable"), "show ssl"))
+        .contains("off");
     upload(certificate.file(), "server.crt");
     upload(certificate.key(), "server.key");
     closing(() -> switchTls("off"));
@@ -303,6 +308,7 @@ class PostgresShopOutboxIT extends LostKeyContract {
     String version = "select version from pg_stat_ssl where pid = pg_backend_pid()";
     assertThat(List.of(verified, "sslmode=require"))
         .allSatisfy(it -> assertThat(queryAs(at("localhost", it), version)).contains("TLS"));
+    assertThat(queryAs(at("db.invalid", staysOnLoopback), version)).contains("TLS");
     String required = "sslmode=require&channel_binding=require&sslrootcert=";
     Path otherAuthority =
         ServerCertificate.in(Files.createDirectory(folder.resolve("other"))).file();

@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.smtp;
 
+import id.kabar.support.tls.RequiredTls;
 import java.net.IDN;
 import java.time.Duration;
 import java.util.Locale;
@@ -21,8 +22,6 @@ final class SessionProperties {
           "auth", "starttls.enable", "starttls.required", "ssl.enable", "ssl.checkserveridentity");
 
   private static final Pattern PROTOCOL_PREFIX = Pattern.compile("^(mail\\.)?smtps?\\.");
-  private static final Pattern LOOPBACK =
-      Pattern.compile("(?i)localhost|127(\\.\\d+){3}|\\[?::1]?");
   private static final int IMPLICIT_TLS_PORT = 465;
 
   private final Properties properties = new Properties();
@@ -54,7 +53,10 @@ final class SessionProperties {
     // The default is the machine's name, and some servers reject EHLO localhost.
     properties.putIfAbsent(prefix + "localhost", IDN.toASCII(senderDomain, IDN.ALLOW_UNASSIGNED));
     boolean sendsPasswordOverNetwork =
-        login.username() != null && !LOOPBACK.matcher(String.valueOf(mail.getHost())).matches();
+        login.username() != null && RequiredTls.forLogin(String.valueOf(mail.getHost()));
+    if (sendsPasswordOverNetwork && !"false".equals(properties.get(prefix + "starttls.enable"))) {
+      properties.putIfAbsent(prefix + "starttls.required", "true"); // implicit TLS satisfies it
+    }
     if (!sendsPasswordOverNetwork && protocol.equals("smtp") && !hasAny("starttls.", "ssl.")) {
       // Opportunistic TLS (RFC 7435). Local relays usually have a self-signed certificate.
       properties.put(prefix + "ssl.trust", "*");

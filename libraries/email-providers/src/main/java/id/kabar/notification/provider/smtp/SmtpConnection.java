@@ -1,7 +1,9 @@
 package id.kabar.notification.provider.smtp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
@@ -95,10 +97,7 @@ final class SmtpConnection extends SMTPTransport {
     if (supportsExtension("8BITMIME") && !email.hasAsciiBody()) {
       email.setMailExtension("BODY=8BITMIME");
     }
-    email.setEnvelopeFrom(
-        session
-            .getProperties()
-            .getProperty("mail." + getURLName().getProtocol() + ".from", email.senderAddress()));
+    email.setEnvelopeFrom(envelopeFrom(email.senderAddress()));
     try {
       sendMessage(email, new Address[] {email.recipient()});
       hasDelivered = true;
@@ -106,6 +105,38 @@ final class SmtpConnection extends SMTPTransport {
     } catch (MessagingException e) {
       throw notSent(rejection != null ? rejection : FailureReport.noResponse(stage, cause(e)));
     }
+  }
+
+  /**
+   * Names the sender and cancels the email. Only a permanent rejection throws {@link EmailNotSent}.
+   *
+   * @return whether the server accepted the sender
+   */
+  boolean acceptsSender(String address) {
+    String from = envelopeFrom(address).replaceAll("^<|>$", "");
+    needsUtf8 = !US_ASCII.newEncoder().canEncode(from) && supportsExtension("SMTPUTF8");
+    stage = Stage.SENDER;
+    rejection = null;
+    boolean accepted = false;
+    try {
+      // sendCommand removes SMTPUTF8 unless it is needed.
+      accepted = simpleCommand("MAIL FROM:<" + from + "> SMTPUTF8") / 100 == 2;
+      if (accepted) {
+        simpleCommand("RSET");
+      }
+    } catch (MessagingException e) {
+      log.debug("The SMTP connection was lost in the check of the sender: {}", cause(e));
+    }
+    if (!accepted && rejection != null && requireNonNull(rejection.status()) >= 500) {
+      throw notSent(rejection);
+    }
+    return accepted;
+  }
+
+  private String envelopeFrom(String sender) {
+    return session
+        .getProperties()
+        .getProperty("mail." + getURLName().getProtocol() + ".from", sender);
   }
 
   /** Whether the server replies promptly. A firewall may have dropped the connection silently. */

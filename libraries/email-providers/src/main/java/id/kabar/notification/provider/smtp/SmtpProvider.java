@@ -58,6 +58,7 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
 
   private final SmtpSettings settings;
   private final Duration timeout;
+  private final Mailbox sender;
   private final SmtpServer server;
   private final SmtpPool pool;
   private final SmtpVendor vendor;
@@ -86,7 +87,7 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
                     .bind("email.connect-timeout", Duration.class)
                     .orElseGet(() -> DEFAULT_CONNECT_TIMEOUT));
     JavaMailSenderImpl mail = springMail.getIfAvailable(JavaMailSenderImpl::new);
-    Mailbox sender = Mailbox.parse(email.from());
+    this.sender = Mailbox.parse(email.from());
     SmtpLogin login = login(mail, settings.oauth2(), sender, bundles, timeout.dividedBy(4), clock);
     var properties = new SessionProperties(mail, login, sender.domain(), connectTimeout, timeout);
     this.server =
@@ -200,7 +201,11 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
   public Optional<String> checkLogin() {
     SmtpConnection connection = pool.acquire();
     try {
-      return Optional.of(server.describe(connection));
+      return Optional.of(
+          server.describe(connection)
+              + (connection.acceptsSender(sender.address())
+                  ? ""
+                  : "; the sender is unchecked, because the server did not accept it at the moment"));
     } finally {
       pool.discard(connection);
     }

@@ -5,22 +5,16 @@ import id.kabar.notification.provider.Stage;
 import jakarta.mail.Session;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 
 /** Opens connections to the server that {@code spring.mail} describes. */
 final class SmtpServer {
 
-  private static final Logger log = LoggerFactory.getLogger(SmtpServer.class);
-
   private final String host;
   private final SmtpLogin login;
   private final SessionProperties properties;
   private final FirstLogin firstLogin = new FirstLogin();
-  private final AtomicBoolean warnedOfPlainText = new AtomicBoolean();
 
   /** The ports to try in order; only the working one once a connection has succeeded. */
   private volatile List<Integer> ports;
@@ -91,13 +85,6 @@ final class SmtpServer {
             login);
     connection.open(host, port);
     ports = List.of(port);
-    if (connection.isLoggedIn() && !connection.isSSL() && !warnedOfPlainText.getAndSet(true)) {
-      log.warn(
-          "Logged in to {}:{} without TLS. To prevent this, set"
-              + " spring.mail.properties.mail.smtp.starttls.required=true",
-          host,
-          port);
-    }
     return connection;
   }
 
