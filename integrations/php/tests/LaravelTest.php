@@ -273,6 +273,42 @@ final class LaravelTest extends LaravelCase
         $this->send(fn (Message $m) => $m->text(str_repeat('x', 7 * self::MIB)));
     }
 
+    /** @return iterable<string, array{array<string, mixed>, bool}> */
+    public static function smtpMailers(): iterable
+    {
+        $stock = ['transport' => 'smtp', 'url' => null, 'host' => '127.0.0.1', 'port' => 2525, 'username' => null];
+        yield 'Laravel 11' => [$stock, false];
+        yield 'Laravel 10' => [['host' => 'smtp.mailgun.org', 'port' => 587] + $stock, false];
+        yield 'its .env' => [['host' => 'mailpit', 'port' => '1025'] + $stock, false];
+        yield 'no host' => [['host' => ''] + $stock, false];
+        yield 'a local relay' => [['port' => 25] + $stock, true];
+        yield 'a host' => [['host' => 'smtp.shop.example'] + $stock, true];
+        yield 'a login' => [['host' => 'smtp.mailgun.org', 'port' => 587, 'username' => 'shop'] + $stock, true];
+        yield 'a URL' => [['url' => 'smtp://smtp.shop.example'] + $stock, true];
+    }
+
+    /** @param array<string, mixed> $smtp */
+    #[DataProvider('smtpMailers')]
+    public function testOnlyAConfiguredSmtpMailerIsTheDefaultFallback(array $smtp, bool $isFallback): void
+    {
+        $original = config('mail.mailers.smtp');
+        config(['mail.mailers.smtp' => $smtp]);
+        config(['mail.mailers.kabar' => require Example::FOLDER . '/config/laravel.php']);
+        if (!$isFallback) {
+            $this->expectExceptionMessage('Configure a fallback mailer.');
+        }
+
+        DB::beginTransaction();
+        try {
+            $this->send(fn (Message $m) => $m->attachData(str_repeat('x', 6 * self::MIB), 'invoice.pdf'));
+        } finally {
+            DB::rollBack(); // so the fallback connects to no server
+            config(['mail.mailers.smtp' => $original]);
+        }
+
+        $this->assertStringContainsString('Using the fallback mailer', $this->log());
+    }
+
     public function testFailedInsertLeavesNoRowAndAUsableTransaction(): void
     {
         DB::statement("alter table kabar_outbox add constraint no_bcc check (payload not like '%rejected@%')");
