@@ -17,7 +17,7 @@ use Symfony\Component\Mime\RawMessage;
 /** @internal Takes apart an email that has no usable MIME form, so that Kabar can rebuild it. */
 final class Fields
 {
-    private const KEPT_HEADERS = ['List-Unsubscribe', 'List-Unsubscribe-Post', 'In-Reply-To', 'References'];
+    private const KEPT_HEADERS = ['List-Unsubscribe', 'List-Unsubscribe-Post', 'In-Reply-To', 'References', 'X-Track'];
     private const MAX_FILES = 20;
     private const MAX_FILE_BYTES = 5 * 1024 * 1024;
     private const MAX_TEXT_BYTES = 1024 * 1024;

@@ -164,6 +164,16 @@ final class SymfonyTest extends TestCase
         $this->assertSame([], $this->rows());
     }
 
+    public function testRebuiltEmailKeepsARefusalOfTracking(): void
+    {
+        $headers = $this->email->text('Hello')->html('<p>Hello')->getHeaders();
+        $headers->addTextHeader('Content-Type', 'text/html')->addTextHeader('X-Track', 'opens=false; clicks=false');
+
+        (new KabarTransport($this->database, 'secret', null, new NullLogger()))->send($this->email);
+
+        $this->assertSame(['X-Track' => 'opens=false; clicks=false'], $this->rows()[0]['message']['headers'] ?? []);
+    }
+
     public function testSecondContentTypeDoesNotGarbleTheEmail(): void
     {
         $this->email->text('Hello')->html('<p>Hello')->getHeaders()->addTextHeader('Content-Type', 'text/html');

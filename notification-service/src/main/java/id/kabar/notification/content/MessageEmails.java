@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,6 +34,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Turns a message that the shop has written into its email. It uses no template. */
 @Component
 class MessageEmails {
+
+  /** Symfony's header, as in {@code X-Track: opens=false; clicks=default}. */
+  private static final String TRACKING = "X-Track";
+
+  private static final Pattern REFUSAL = Pattern.compile("(?i)\\b(opens|clicks)\\s*=\\s*false\\b");
 
   private final Downloads downloads;
   private final Templates templates;
@@ -117,7 +123,7 @@ class MessageEmails {
             .with("X-Kabar-Event-Id", eventId.toString()),
         from,
         to,
-        stored.visibility().isConfidential(),
+        stored.visibility().isConfidential() || refusesTracking(written.values(TRACKING)),
         stored.isBulk());
   }
 
@@ -144,9 +150,14 @@ class MessageEmails {
         configured ? branding.replyTo() : replyTo(message, branding),
         headers,
         List.of(),
-        false,
+        refusesTracking(List.of(headers.getOrDefault(TRACKING, ""))),
         bulk,
         RawMessage.EMPTY);
+  }
+
+  /** Refusing either kind switches off both, because not every provider can separate them. */
+  private static boolean refusesTracking(List<String> values) {
+    return values.stream().map(RawMessage::decoded).anyMatch(REFUSAL.asPredicate());
   }
 
   private static @Nullable String replyTo(Message.Fields message, Branding branding) {

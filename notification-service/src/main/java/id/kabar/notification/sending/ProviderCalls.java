@@ -174,8 +174,9 @@ class ProviderCalls {
 
     private Diagnosis diagnose(FailureReport report) {
       Diagnosis diagnosis = Diagnosis.of(report, ready.brandSender());
-      Outgoing email = ready.content();
-      return email.confidential() ? SecretFailures.withoutContent(diagnosis, email) : diagnosis;
+      return ready.visibility().isConfidential()
+          ? SecretFailures.withoutContent(diagnosis, ready.content())
+          : diagnosis;
     }
 
     private CallFailed failed(Call call, Diagnosis diagnosis) {

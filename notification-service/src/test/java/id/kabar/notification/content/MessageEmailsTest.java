@@ -123,6 +123,13 @@ class MessageEmailsTest {
   }
 
   @Test
+  void refusalOfTrackingMakesAnOrdinaryMessageUntracked() {
+    given("'subject': 'a', 'text': 'b', 'headers': {'X-Track': 'opens=false; clicks=default'}");
+
+    assertThat(compose(event()).confidential()).isTrue();
+  }
+
+  @Test
   void subjectChangesOnlyWhereAMailClientWouldDecodeIt() {
     given("'subject': '2+2=? from =?utf-8?B?QmNj?=', 'text': 'a'");
 

@@ -76,6 +76,25 @@ class MimeMessagesTest {
         .isEqualTo(WRITTEN + "X-Kabar-Event-Id: " + id + "\n\nHalo\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "X-Track: opens=false; clicks=false, true",
+    "X-Track: opens=default; clicks=false, true",
+    "x-track: opens= false;clicks=true, true",
+    "X-Track: =?utf-8?Q?opens=3Dfalse?=, true",
+    "'X-Track: opens=true\nX-Track: opens=true;\n clicks=false', true",
+    "X-Track: opens=true; clicks=default, false",
+    "X-Tracking: opens=false, false"
+  })
+  void refusalOfTrackingReachesEveryKindOfProvider(String header, boolean untracked) {
+    stored(header + "\n");
+
+    RawEmail email = compose(event, SenderForm.OWN);
+
+    assertThat(email.confidential()).isEqualTo(untracked);
+    assertThat(DerivedBodies.CONVERTER.convert(email).confidential()).isEqualTo(untracked);
+  }
+
   @Test
   void missingHeadersComeFromTheEventAndTheSettings() {
     assertThat(GivenMessage.text(sent("Subject: a\n")))

@@ -33,7 +33,7 @@ record FieldsMessage(
         @Nullable String replyTo,
     @Schema(
             description =
-                "List-Unsubscribe, List-Unsubscribe-Post, Precedence, In-Reply-To and References")
+                "List-Unsubscribe, List-Unsubscribe-Post, Precedence, In-Reply-To, References and X-Track")
         @Nullable Map<String, String> headers)
     implements NewMessage {
 

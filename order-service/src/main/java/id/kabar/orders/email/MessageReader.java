@@ -38,7 +38,12 @@ class MessageReader implements FieldReader<NewMessage> {
 
   private static final List<String> HEADERS =
       List.of(
-          "List-Unsubscribe", "List-Unsubscribe-Post", "Precedence", "In-Reply-To", "References");
+          "List-Unsubscribe",
+          "List-Unsubscribe-Post",
+          "Precedence",
+          "In-Reply-To",
+          "References",
+          "X-Track");
 
   /** Amazon SES has the lowest limit. */
   private static final int MAX_HEADER = 870;

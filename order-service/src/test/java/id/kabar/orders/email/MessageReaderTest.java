@@ -89,6 +89,7 @@ class MessageReaderTest {
         """
         'subject': 'a', 'text': 'a', 'headers': {
           'list-unsubscribe': '<https://shop.example/u>', 'Bcc': 'x@example.com', 'In-Reply-To': '<ä@b>',
+          'x-track': 'opens=false',
           'LIST-UNSUBSCRIBE-POST': 'List-Unsubscribe=One-Click', 'References': '<a@b>\\r\\n <c@d>'}
         """;
 
@@ -96,6 +97,7 @@ class MessageReaderTest {
         .containsOnly(
             entry("List-Unsubscribe", "<https://shop.example/u>"),
             entry("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"),
+            entry("X-Track", "opens=false"),
             entry("References", "<a@b> <c@d>"));
     assertThat(warnings(fields).get("message.headers"))
         .contains("except for", "lost In-Reply-To")

@@ -25,8 +25,9 @@ import org.springframework.web.util.UriUtils;
  *     request that is repeated under an idempotency key must be identical
  * @param attachments empty unless the provider {@linkplain EmailProvider#supportsAttachments
  *     supports them}
- * @param confidential whether it may contain a secret link, so the provider must neither track it
- *     nor rewrite its links; not in the JSON, which a released plugin may post as it is
+ * @param confidential whether the provider must neither track it nor rewrite its links, because it
+ *     may contain a secret link or its recipient has refused tracking; not in the JSON, which a
+ *     released plugin may post as it is
  * @param bulk whether it goes to a list of subscribers, so the provider must honor unsubscribes;
  *     not in the JSON either
  * @param instructions the headers of a shop's message for which the provider {@linkplain

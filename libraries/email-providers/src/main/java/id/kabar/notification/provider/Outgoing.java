@@ -11,7 +11,7 @@ public sealed interface Outgoing permits Email, RawEmail {
 
   @Nullable String replyTo();
 
-  /** Whether it may contain a secret link, so that it must not be tracked. */
+  /** Whether it must not be tracked: it may contain a secret link, or its recipient has refused. */
   boolean confidential();
 
   /** Whether it goes to a list of subscribers, so that the provider's unsubscribes apply. */
