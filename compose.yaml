@@ -73,8 +73,9 @@ services:
       ORDERS_SHOP_OUTBOX_URL: ${ORDERS_SHOP_OUTBOX_URL:-jdbc:postgresql://shop-db:5432/shop}
       ORDERS_SHOP_OUTBOX_USERNAME: ${ORDERS_SHOP_OUTBOX_USERNAME:-kabar}
       ORDERS_SHOP_OUTBOX_PASSWORD: *shop-outbox-password
+      ORDERS_ACCESS_REQUIRED: "false" # the demo's API needs no key, so it is published on 127.0.0.1 only
+      ORDERS_DEFAULT_CURRENCY: ${ORDERS_DEFAULT_CURRENCY:-IDR}
       ORDERS_EVENTS_CANCELLATIONS: # passed through from .env or the shell if set
-      ORDERS_DEFAULT_CURRENCY:
       ORDERS_EMAILS_SHOW_PRIVATE_SUBJECTS:
       ORDERS_PERSONAL_DATA_RETENTION:
       ORDERS_SHOP_OUTBOX_MAX_WAIT:
@@ -112,12 +113,13 @@ services:
     environment:
       SPRING_DATASOURCE_PASSWORD: *notification-service-password
       EMAIL_URL: ${EMAIL_URL:-http://email-stub:8089}
+      EMAIL_HTTP_IDEMPOTENT_URL: ${EMAIL_HTTP_IDEMPOTENT_URL:-http://email-stub:8089} # has no effect with another EMAIL_URL
+      EMAIL_FROM: ${EMAIL_FROM:-no-reply@kabar.id}
       OPERATOR_PASSWORD: *operator-password
       LOGGING_LEVEL_KABAR_STORY: *story
       # Passed through from .env or the shell if set. Put other settings into compose.override.yaml.
       NOTIFICATION_ALERTS_WEBHOOK_URL:
       NOTIFICATION_ALERTS_OPERATOR_URL:
-      EMAIL_FROM:
       EMAIL_REPLY_TO:
       EMAIL_SHOP_NAME:
       EMAIL_SHOP_LOGO_URL:

@@ -28,6 +28,8 @@ configMapGenerator:
       - SPRING_DATASOURCE_USERNAME=order_service
       - ORDERS_SHOP_OUTBOX_URL=jdbc:postgresql://shop-db:5432/shop
       - ORDERS_SHOP_OUTBOX_USERNAME=kabar
+      - ORDERS_ACCESS_REQUIRED=false # the demo's API needs no key
+      - ORDERS_DEFAULT_CURRENCY=IDR
   - name: outbox-relay
     behavior: merge
     literals:
@@ -41,6 +43,8 @@ configMapGenerator:
       - SPRING_DATASOURCE_USERNAME=notification_service
       - SPRING_KAFKA_BOOTSTRAP_SERVERS=kafka:9092
       - EMAIL_URL=http://email-stub:8089
+      - EMAIL_HTTP_IDEMPOTENT_URL=http://email-stub:8089
+      - EMAIL_FROM=no-reply@kabar.id
 secretGenerator: # for local use only
   - name: postgres
     literals: [password=postgres]

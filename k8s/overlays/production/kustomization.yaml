@@ -1,7 +1,7 @@
 # The three services, for a cluster whose databases, Kafka and email provider are external.
 #
 # Before the first `kubectl apply -k k8s/overlays/production` (details: docs/guides/deploy-to-kubernetes.md):
-#   - set the addresses and the API keys or the issuer in *.env, and the address ranges in network-policies.yaml;
+#   - set the addresses, the currency and the API keys or the issuer in *.env, and the address ranges in network-policies.yaml;
 #   - run databases/orders.sql and databases/notifications.sql on the databases;
 #   - set min.insync.replicas=2 on the brokers or the topics;
 #   - create the namespace kabar and the Secrets that secrets.example.yaml lists;

@@ -49,8 +49,9 @@ class NotificationServiceTestcontainersIT {
           .build();
 
   @DynamicPropertySource
-  static void providerUrl(DynamicPropertyRegistry settings) {
+  static void urls(DynamicPropertyRegistry settings) {
     settings.add("email.url", provider::baseUrl);
+    settings.add("notification.orders.url", new GivenOrders()::url);
   }
 
   @Test

@@ -27,6 +27,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public abstract class SeveralInstances {
 
   protected static final FakeProvider PROVIDER = new FakeProvider();
+  private static final GivenOrders ORDERS = new GivenOrders();
 
   protected final String topic = "instances-of-" + getClass().getSimpleName();
   protected final List<ConfigurableApplicationContext> instances = new ArrayList<>();
@@ -73,6 +74,7 @@ public abstract class SeveralInstances {
                 "notification.listener.check-interval=500ms",
                 "spring.kafka.consumer.properties.metadata.max.age.ms=500",
                 "notification.dead-letters.group=dead-letters-" + topic,
+                "notification.orders.url=" + ORDERS.url(),
                 "email.url=" + PROVIDER.url())
             .and(settings);
     ConfigurableApplicationContext instance =

@@ -246,6 +246,7 @@ class InstallIT {
             %s
             # Creates all beans and exits, so it needs neither a database nor Kafka.
             set -- $QUICK_START -Dspring.context.exit=onRefresh -Dspring.flyway.enabled=false -Dspring.kafka.admin.auto-create=false \\
+              -Demail.from=no-reply@toko.example -Dnotification.orders.url=http://127.0.0.1:1 \\
               -Demail.provider=mailgun -Dmailgun.domain=mg.toko.example -Dmailgun.api-key=test
             java -XX:+UseSerialGC "$@" -jar services/notification-service.jar
             docker run --rm --network none --volume "$PWD/plugins:/app/plugins:ro" --entrypoint java \\

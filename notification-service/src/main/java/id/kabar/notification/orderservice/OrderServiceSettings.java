@@ -8,12 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 
 /**
- * How to reach order-service, for reconciliation, order searches, resends, and events that carry no
- * address.
+ * How to reach order-service, for corrected addresses, reconciliation, order searches, resends, and
+ * events that carry no address.
  *
- * @param url Base URL of order-service, such as {@code http://order-service:8080}.
+ * @param url Base URL of order-service, such as {@code http://order-service:8080}. Required.
  * @param tokenFile File with an API key that has the scope {@code orders:read}, or with a token
  *     that also has {@code orders:all}. It is read for every request, so it can be replaced without
  *     a restart. Ignored if client credentials are set.
@@ -22,12 +23,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("notification.orders")
 record OrderServiceSettings(
-    @Nullable String url,
-    @Nullable Path tokenFile,
-    @Nullable String sslBundle,
-    @DefaultValue OAuth2 oauth2) {
+    String url, @Nullable Path tokenFile, @Nullable String sslBundle, @DefaultValue OAuth2 oauth2) {
 
   OrderServiceSettings {
+    Assert.hasText(
+        url,
+        "notification.orders.url (NOTIFICATION_ORDERS_URL) is required, because order-service knows which addresses were corrected or erased. Set its base URL, such as http://order-service:8080.");
     requireHttpUrl("notification.orders.url", url);
   }
 

@@ -116,8 +116,13 @@ class OrderServiceTest {
     assertThatThrownBy(() -> composer("bad").compose(event))
         .isInstanceOf(OrderLookupFailed.class)
         .hasMessageContaining("HTTP 401");
-    assertThatThrownBy(() -> composer(Map.of()).compose(event))
-        .hasMessageContaining("notification.orders.url");
+  }
+
+  @Test
+  void urlIsRequired() {
+    assertThatThrownBy(() -> GivenClient.with(Map.of()))
+        .rootCause()
+        .hasMessageContainingAll("NOTIFICATION_ORDERS_URL", "required");
   }
 
   @Test

@@ -22,7 +22,7 @@ public final class GivenSettings {
 
   /** Reads them as the service does. */
   private static <T> T read(String prefix, Class<T> type, String... namesAndValues) {
-    Map<String, String> properties = new HashMap<>();
+    Map<String, String> properties = new HashMap<>(Map.of("email.from", "no-reply@kabar.id"));
     for (int i = 0; i < namesAndValues.length; i += 2) {
       properties.put(prefix + "." + namesAndValues[i], namesAndValues[i + 1]);
     }

@@ -29,6 +29,15 @@ class SettingsCheckTest {
           .withInitializer(new ConfigDataApplicationContextInitializer())
           .withUserConfiguration(SettingsOnly.class);
 
+  @Test
+  void noSenderIsAssumed() {
+    service
+        .withSystemProperties("spring.config.location=classpath:/application.yaml")
+        .run(
+            context ->
+                assertThat(context).getFailure().rootCause().hasMessageContaining("EMAIL_FROM"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 
 /**
  * The API keys, and what an issuer's tokens may do.
  *
- * @param required Whether order-service fails to start without an API key or an issuer, instead of
- *     opening the API. Set it to true in production.
+ * @param required Whether order-service fails to start without an API key or an issuer. The demos
+ *     set it to false, which opens the API to everyone who can reach it.
  * @param keys API keys by the name of their caller.
  * @param customerClaim Claim that holds a customer's email address, usually {@code email}. A token
  *     without the scope {@code orders:all} is then limited to the orders of that address. If unset,
@@ -25,7 +25,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
  */
 @ConfigurationProperties("orders.access")
 record AccessSettings(
-    @DefaultValue("false") boolean required,
+    @DefaultValue("true") boolean required,
     @DefaultValue Map<String, Key> keys,
     @Nullable String customerClaim,
     @DefaultValue("true") boolean customerPayments) {
@@ -50,10 +50,18 @@ record AccessSettings(
   /** Fails the startup if the API must not be open, but would be. */
   void checkRequired(@Nullable JwtDecoder decoder) {
     if (required && leavesApiOpen(decoder)) {
-      throw new InvalidConfigurationPropertyValueException(
-          "orders.access.required",
-          true,
-          "Neither an API key nor an issuer is configured, so anyone could use the API. Add the settings that `kabar key create shop` prints, or set spring.security.oauth2.resourceserver.jwt.issuer-uri.");
+      throw new FailureAnalyzedException(
+          "Neither an API key nor an issuer is configured, so anyone could use the order API.",
+          """
+          Create one key for the shop and one for notification-service, and set what they print on order-service:
+
+              kabar key create shop
+              kabar key create notifications --scopes orders:read,orders:correct
+
+          Save the second key in a file, and name that file in notification-service's NOTIFICATION_ORDERS_TOKENFILE.
+          To use tokens instead, set spring.security.oauth2.resourceserver.jwt.issuer-uri.
+          Only a demo should open the API with orders.access.required=false. See docs/guides/authentication.md.
+          """);
     }
   }
 

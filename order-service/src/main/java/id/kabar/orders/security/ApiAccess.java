@@ -41,8 +41,8 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 /**
  * Authentication of the API. It requires bearer tokens if {@code
  * spring.security.oauth2.resourceserver.jwt} names an issuer or a public key, or if {@code
- * orders.access.keys} has an API key. It is open otherwise, unless {@code orders.access.required}
- * is set.
+ * orders.access.keys} has an API key. Without either, the service starts only if {@code
+ * orders.access.required} is false, and the API is then open.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(OperatorAccess.class)

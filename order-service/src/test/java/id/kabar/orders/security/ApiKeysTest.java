@@ -22,6 +22,7 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
@@ -96,12 +97,16 @@ class ApiKeysTest {
   }
 
   @Test
-  void requiredAccessNeedsAKeyOrAnIssuer() {
+  void needsAKeyOrAnIssuerByDefault() {
     var keys = bind("_SHOP_HASHES=<new>; _SHOP_SCOPES=orders:read").keys();
-    var withoutKeys = new AccessSettings(true, Map.of(), null, true);
+    var withoutKeys = new Binder().bindOrCreate("orders.access", AccessSettings.class);
 
     assertThatThrownBy(() -> withoutKeys.checkRequired(null))
-        .hasMessageContainingAll("orders.access.required", "kabar key create");
+        .isInstanceOfSatisfying(
+            FailureAnalyzedException.class,
+            failure ->
+                assertThat(failure.analysis().getAction())
+                    .contains("key create shop", "key create notifications", "TOKENFILE"));
     assertThatNoException()
         .isThrownBy(
             () -> {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -212,6 +213,20 @@ class ManifestWiringTest {
     assertThat(Checkout.read("compose.base.yaml"))
         .as("shared with server folders")
         .doesNotContain(story);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "order-service, ORDERS_ACCESS_REQUIRED",
+    "order-service, ORDERS_DEFAULT_CURRENCY",
+    "notification-service, EMAIL_HTTP_IDEMPOTENT_URL"
+  })
+  void onlyTheDemosDepartFromASafeDefault(String service, String setting) {
+    assertThat(Manifests.rendered(Manifests.KIND).workload(service).environment())
+        .containsKey(setting);
+    assertThat(Manifests.withSecrets(Manifests.PRODUCTION).workload(service).environment())
+        .doesNotContainKey(setting);
+    assertThat(Checkout.read("compose.base.yaml")).doesNotContain(setting);
   }
 
   @Test

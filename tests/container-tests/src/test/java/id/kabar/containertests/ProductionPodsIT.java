@@ -41,7 +41,9 @@ class ProductionPodsIT {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     Docker.assumeItAnswers();
-    Manifests overlay = Manifests.rendered(Manifests.PRODUCTION);
+    Manifests overlay =
+        Manifests.productionEdited(
+            "order-service.env", file -> file.replace("# ORDERS_DEFAULT_", "ORDERS_DEFAULT_"));
     Docker.buildImages();
     pods.createNetwork();
 

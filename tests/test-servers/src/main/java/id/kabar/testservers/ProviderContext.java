@@ -33,7 +33,8 @@ public final class ProviderContext {
             "email.sendgrid.url",
             "mailgun.url")
         .forEach(name -> TestPropertyValues.of(name + "=" + url).applyTo(context));
-    TestPropertyValues.of("email.connect-timeout=60s", "email.timeout=60s")
+    TestPropertyValues.of(
+            "email.from=no-reply@shop.example", "email.connect-timeout=60s", "email.timeout=60s")
         .and(settings)
         .applyTo(context);
     context.registerBean(RestClient.Builder.class, () -> RestClient.builder());

@@ -55,8 +55,10 @@ final class TrainingStack implements AutoCloseable {
                 orders,
                 "SERVER_PORT",
                 Integer.toString(orderService.getPort()),
-                "MANAGEMENT_SERVER_ADDRESS",
-                LOOPBACK,
+                "ORDERS_ACCESS_REQUIRED",
+                "false",
+                "ORDERS_DEFAULT_CURRENCY",
+                "IDR",
                 "MANAGEMENT_SERVER_PORT",
                 "0"));
     launchService(
@@ -71,6 +73,10 @@ final class TrainingStack implements AutoCloseable {
             "",
             "EMAIL_URL",
             emailStub.toString(),
+            "EMAIL_HTTP_IDEMPOTENT_URL",
+            emailStub.toString(),
+            "EMAIL_FROM",
+            "no-reply@shop.example",
             "NOTIFICATION_ORDERS_URL",
             orderService.toString()));
     migratesTheOutbox.awaitReady();

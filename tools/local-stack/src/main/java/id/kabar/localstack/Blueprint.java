@@ -2,6 +2,7 @@ package id.kabar.localstack;
 
 import static id.kabar.localstack.Service.EMAIL_STUB;
 import static id.kabar.localstack.Service.NOTIFICATION_SERVICE;
+import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.localstack.servers.KafkaServer;
 import id.kabar.localstack.servers.OsProcess;
@@ -95,6 +96,9 @@ final class Blueprint {
       @Override
       protected Map<String, String> environment() {
         Map<String, String> environment = Blueprint.this.environment(name, ports);
+        DemoSettings.variables(
+                stack.folder(), stack.emailStub(), requireNonNullElse(userEnvironment, Map.of()))
+            .forEach(environment::putIfAbsent);
         stack.folder().writeEnvironment(name, environment);
         return environment;
       }

@@ -13,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
@@ -240,6 +241,16 @@ public record StackFolder(Path home) {
           Files.deleteIfExists(file);
           Folders.writeSecret(file, lines.toString().getBytes(UTF_8));
           return file;
+        });
+  }
+
+  /** Replaces the file in one step, because a service that is starting may be reading it. */
+  Path writeDemoSettings(String text) {
+    return with(
+        "demo.properties",
+        file -> {
+          Path draft = Files.writeString(Files.createTempFile(home, "demo", null), text);
+          return Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         });
   }
 

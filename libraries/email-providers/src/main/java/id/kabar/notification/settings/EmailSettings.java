@@ -22,14 +22,14 @@ import org.springframework.util.StringUtils;
  * @param fallbackProvider Provider for emails that are known to be unsent while the primary
  *     provider is unavailable or its quota is spent.
  * @param url Base URL of the {@code http} provider.
- * @param from Sender, as {@code address} or {@code Name <address>}.
+ * @param from Sender, as {@code address} or {@code Name <address>}. Required.
  * @param allowedSenders Further senders that a MIME message may keep in its From header: addresses,
  *     and domains such as {@code @toko.example}. The provider must accept them.
  * @param redirectTo For staging: address that receives every email, also secret ones, in place of
  *     its recipient.
  * @param connectTimeout Maximum time to connect to the provider.
- * @param timeout Maximum time for one call, including the whole response. If unset, SES, Postmark
- *     and SendGrid use 10s; for SMTP see {@code email.smtp.timeout}.
+ * @param timeout Maximum time for one call, including the whole response. If unset, an API without
+ *     idempotency keys uses 10s; for SMTP see {@code email.smtp.timeout}.
  * @param idempotencyKeys Whether the provider supports idempotency keys, so that a call with an
  *     unknown outcome can be retried safely. If unset, it depends on the provider.
  * @param idempotencyKeyTtl Time for which the provider keeps an idempotency key. After it, a call
@@ -50,7 +50,7 @@ public record EmailSettings(
     @DefaultValue("http") String provider,
     @Nullable String fallbackProvider,
     @DefaultValue("http://localhost:8089") URI url,
-    @DefaultValue("no-reply@kabar.id") String from,
+    String from,
     @DefaultValue List<String> allowedSenders,
     @Nullable String redirectTo,
     @DefaultValue("2s") Duration connectTimeout,
@@ -121,7 +121,11 @@ public record EmailSettings(
     }
   }
 
-  private static String validSender(String from) {
+  private static String validSender(@Nullable String from) {
+    if (from == null) {
+      throw new IllegalArgumentException(
+          "email.from (EMAIL_FROM) is required. Set the sender of your emails, such as Toko Sari <no-reply@toko.example>.");
+    }
     try {
       return Mailbox.parse(from).quoted();
     } catch (IllegalArgumentException e) {

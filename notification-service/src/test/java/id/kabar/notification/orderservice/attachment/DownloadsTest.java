@@ -103,17 +103,6 @@ class DownloadsTest {
     assertThat(((Download.Lost) download(1)).detail()).contains("must repeat its request");
   }
 
-  @Test
-  void namesTheMissingUrl() {
-    var unconfigured =
-        new Downloads(GivenClient.with(Map.of()), GivenClient.orders(CLIENT), () -> now);
-
-    assertThat(
-            ((Impossible) unconfigured.download(new RequestAttachments(event, 1), TIMEOUT))
-                .detail())
-        .contains("set notification.orders.url");
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {401, 404, 410, 503})
   void anyOtherStatusDelaysOnlyThisEmail(int status) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -104,6 +105,13 @@ class PlaceOrderTest {
       })
   void readsTimesAsShopsWriteThem(String time) {
     assertThat(with("paidAt", '"' + time + '"').paidAt()).isEqualTo("2026-11-30T02:30:00Z");
+  }
+
+  @Test
+  void noCurrencyIsAssumed() {
+    assertThatThrownBy(() -> new Binder().bindOrCreate("orders", CurrencySettings.class))
+        .rootCause()
+        .hasMessageContainingAll("ORDERS_DEFAULT_CURRENCY", "required", "none");
   }
 
   @Test

@@ -193,6 +193,10 @@ final class ShopLauncher {
             orders,
             "EMAIL_URL",
             provider,
+            "EMAIL_HTTP_IDEMPOTENT_URL",
+            provider,
+            "EMAIL_FROM",
+            "no-reply@shop.example",
             // The defaults, so that the caller's environment cannot select a real provider.
             "EMAIL_PROVIDER",
             "http",
@@ -257,10 +261,18 @@ final class ShopLauncher {
   private void startOrderService(Map<String, Object> settings) {
     Map<String, Object> addresses =
         Map.of(
-            "SERVER_PORT", orders.getPort(),
-            "MANAGEMENT_SERVER_ADDRESS", "127.0.0.1",
-            "MANAGEMENT_SERVER_PORT", Ports.free(),
-            "SPRING_DATASOURCE_URL", postgres.jdbcUrl("orders"));
+            "SERVER_PORT",
+            orders.getPort(),
+            "MANAGEMENT_SERVER_ADDRESS",
+            "127.0.0.1",
+            "ORDERS_ACCESS_REQUIRED",
+            false,
+            "ORDERS_DEFAULT_CURRENCY",
+            "IDR",
+            "MANAGEMENT_SERVER_PORT",
+            Ports.free(),
+            "SPRING_DATASOURCE_URL",
+            postgres.jdbcUrl("orders"));
     launchJava(
         "order-service",
         "Started OrderServiceApplication",

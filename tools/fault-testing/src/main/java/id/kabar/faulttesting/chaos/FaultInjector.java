@@ -60,6 +60,10 @@ final class FaultInjector implements AutoCloseable {
         stack.with(link.caller, link.setting, link.value.formatted("localhost:" + proxy.port()));
       }
     }
+    stack.with(
+        NOTIFICATION_SERVICE,
+        "EMAIL_HTTP_IDEMPOTENT_URL",
+        url(Link.NOTIFICATION_TO_PROVIDER).toString());
     stack.with(OUTBOX_RELAY, "RELAY_ROUTES_CHAOSPROBE", History.PROBE_TOPIC);
     clocks = Clocks.in(stack, stack.home().resolve("clocks"));
     if (clocks == null) {

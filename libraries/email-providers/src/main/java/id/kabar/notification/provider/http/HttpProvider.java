@@ -12,7 +12,9 @@ import id.kabar.notification.provider.RequiredSetting;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.settings.EmailSettings;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.http.HttpHeaders;
@@ -107,7 +109,13 @@ final class HttpProvider implements HttpEmailProvider {
 
   @Override
   public boolean supportsIdempotencyKeys() {
-    return true;
+    URI idempotent = settings.idempotentUrl();
+    return idempotent != null && HttpApi.below(idempotent, settings.path()).equals(messages);
+  }
+
+  @Override
+  public Optional<Duration> maxCallTime() {
+    return supportsIdempotencyKeys() ? Optional.empty() : Optional.of(api.timeoutWithoutKeys());
   }
 
   @Override

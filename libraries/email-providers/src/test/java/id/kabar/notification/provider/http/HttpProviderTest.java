@@ -46,7 +46,7 @@ class HttpProviderTest extends ProviderContract {
 
   @Override
   protected List<String> settings() {
-    return List.of();
+    return List.of("email.http.idempotent-url=${email.url}");
   }
 
   @Override
@@ -110,9 +110,11 @@ class HttpProviderTest extends ProviderContract {
 
   @Test
   void usesTheConfiguredPathAndCredentials() {
-    var settings = new HttpSettings("send", "X-Api-Key", "secret\n");
+    var settings = new HttpSettings("send", "X-Api-Key", "secret\n", null);
     EmailSettings email =
-        new Binder(new MapConfigurationPropertySource(Map.of("email.url", url() + "/")))
+        new Binder(
+                new MapConfigurationPropertySource(
+                    Map.of("email.url", url() + "/", "email.from", EMAIL.from())))
             .bindOrCreate("email", EmailSettings.class);
 
     new HttpProvider(context.getBean(HttpApi.class), email, settings).send(KEY, EMAIL);
@@ -121,6 +123,22 @@ class HttpProviderTest extends ProviderContract {
     assertThat(request.getUrl()).isEqualTo("/send");
     assertThat(request.getHeader("X-Api-Key")).isEqualTo("secret");
     assertThat(settings.toString()).doesNotContain("secret");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "email.http.idempotent-url=, false, PT10S",
+    "email.http.idempotent-url=http://email-stub:8089, false, PT10S",
+    "email.http.idempotent-url=http://127.0.0.1:1/other, false, PT10S",
+    "email.http.idempotent-url=http://127.0.0.1:1, true,",
+    "email.http.idempotent-url=http://127.0.0.1:1/, true,"
+  })
+  void assumesIdempotencyKeysOnlyAtTheUrlThatIsSaidToHaveThem(
+      String setting, boolean keys, Duration ownTimeout) {
+    try (var configured = contextAt("http://127.0.0.1:1", "email.timeout=", setting)) {
+      assertThat(providerOf(configured).supportsIdempotencyKeys()).isEqualTo(keys);
+      assertThat(providerOf(configured).maxCallTime().orElse(null)).isEqualTo(ownTimeout);
+    }
   }
 
   @Test
