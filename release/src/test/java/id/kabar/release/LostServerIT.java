@@ -53,6 +53,13 @@ class LostServerIT extends ServerWithShop {
     finishTheWorkOfSupport();
     assertRecovered(screen, 2);
     kabar("doctor --strict");
+
+    kabar("backup");
+    assertThat(kabar("restore --yes '%s'".formatted(lastBackup())))
+        .contains("Resumed sending")
+        .doesNotContain("Declared the restore again");
+    sellAndReceive("row-later");
+    assertEmails();
   }
 
   /** Returns the last backup, which has none of this. */
@@ -93,6 +100,10 @@ class LostServerIT extends ServerWithShop {
       inShop("alter table kabar_outbox rename to unreadable");
     }
     sh("docker compose down --volumes --timeout 1");
+    return lastBackup();
+  }
+
+  private Path lastBackup() throws IOException {
     try (Stream<Path> files = Files.list(folder.resolve("backups"))) {
       return files
           .filter(file -> file.toString().endsWith("Z.zip"))

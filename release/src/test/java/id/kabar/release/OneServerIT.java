@@ -78,6 +78,8 @@ class OneServerIT extends ServerWithShop {
     }
     sell("row-after");
     payAndReceive("after");
+    sendWithoutTimes();
+    List.of("undated", "requested").forEach(this::awaitEmail);
     awaitRowsWithOutcomeSent(3);
     kabar("notifications pause --reason test");
     pay("unsent");
@@ -172,15 +174,22 @@ class OneServerIT extends ServerWithShop {
   /** Follows the steps that the restore prints, and returns its output. */
   private String restoreAndAccountForEveryEmail(Path backup, String newOrder, String... alsoLost) {
     List<String> unknown =
-        new ArrayList<>(List.of("waiting", "between", "after", "unsent", "row-unsent"));
+        new ArrayList<>(
+            List.of("waiting", "between", "after", "unsent", "row-unsent", "undated", ""));
     unknown.addAll(List.of(alsoLost));
     String output = kabar("restore --yes '%s'".formatted(backup));
     assertThat(output)
         .contains(
-            "report again", "Sending is paused", "has every event of the backup", "cannot check");
-    kabar("notifications resume --reason test");
+            "report again", "--yes --continue", "has every event of the backup", "cannot check")
+        .doesNotContain("Resumed sending");
 
     List.copyOf(paidAt.keySet()).forEach(this::pay);
+    sendWithoutTimes();
+    assertThat(run("kabar doctor --strict")).satisfies(failsWith("cannot check"));
+    kabar("reconcile --accept-restore");
+    assertThat(kabar("restore --yes --continue '%s'".formatted(backup)))
+        .contains("Declared the restore again");
+    kabar("notifications resume --reason test"); // the backup has its own pause
     payAndReceive(newOrder);
 
     eventually()
@@ -190,12 +199,11 @@ class OneServerIT extends ServerWithShop {
                         json("dead-letters list --cause OUTCOME_UNKNOWN --state OPEN")
                             .required("letters")
                             .valueStream())
-                    .extracting(letter -> letter.required("orderNumber").asString())
+                    .extracting(letter -> letter.path("orderNumber").asString(""))
                     .containsExactlyInAnyOrderElementsOf(unknown));
     eventually().alias("the shipment of a recovered order").until(() -> emails("row-after") > 1);
-    assertThat(run("kabar doctor --strict")).satisfies(failsWith("cannot check"));
-    assertThat(json("reconcile --accept-restore --wait 120").at("/balance/waiting").asInt())
-        .isZero();
+    assertThat(json("reconcile --wait 120").at("/balance/waiting").asInt()).isZero();
+    assertThat(List.of("undated", "requested")).map(this::emails).containsExactly(1, 1);
     assertThat(paidAt.keySet())
         .allSatisfy(
             order -> assertThat(emails(order)).as(order).isEqualTo(order.equals("unsent") ? 0 : 1));
@@ -226,6 +234,16 @@ class OneServerIT extends ServerWithShop {
             1500,
             "paidAt",
             paidAt.computeIfAbsent(order, _ -> Instant.now())));
+  }
+
+  /** A repeat of these looks new. The requested email has no order number. */
+  private void sendWithoutTimes() {
+    shop.post(
+        "/payments",
+        Map.of(
+            "orderNumber", "undated", "customerEmail", "undated@example.com", "totalAmount", 1500));
+    var message = Map.of("subject", "Welcome", "text", "Your account is ready.");
+    shop.post("/emails", Map.of("key", "1", "to", "requested@example.com", "message", message));
   }
 
   private void payAndReceive(String order) {

@@ -129,7 +129,8 @@ class ReleasedServerIT {
     unpackFixtures(released);
 
     String restore = "kabar restore '%s-backup.zip'".formatted(released.fixture());
-    String keys = "echo yes; echo yes; echo"; // confirmed, nothing to repeat, the period is left
+    // Confirmed, no change to repeat, the period is left, and no report was repeated
+    String keys = "echo yes; echo yes; echo; echo skip";
     assertThat(sh(UnpackedRelease.onTerminal(restore, keys, original.resolve("screen"))))
         .contains(
             "(Kabar " + released.version() + ")",

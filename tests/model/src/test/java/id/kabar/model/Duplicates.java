@@ -23,6 +23,7 @@ final class Duplicates {
 
   private final Set<Message> notArrived = new HashSet<>();
   private final Set<Message> lostByLedger = new HashSet<>();
+  private final Set<Message> repeatedBeforeDeclaration = new HashSet<>();
   private final Set<UUID> notCopied = new HashSet<>();
 
   private boolean restoreDeclared;
@@ -57,10 +58,19 @@ final class Duplicates {
     lostByLedger.addAll(world.provider.accepted());
     lostByLedger.addAll(world.provider.copies());
     restoreDeclared = false;
+    repeatedBeforeDeclaration.clear();
   }
 
   void noteRestoreDeclared() {
     restoreDeclared = true;
+  }
+
+  /** Limit: Kabar would repeat the email under an idempotency key that may have expired. */
+  void noteRepeatedBeforeDeclaration(EmailName email) {
+    List<Message> accepted = world.provider.accepted(email);
+    if (!accepted.isEmpty() && !world.provider.supportsIdempotencyKeys()) {
+      repeatedBeforeDeclaration.add(accepted.getLast());
+    }
   }
 
   boolean hasArrived(Message message) {
@@ -105,7 +115,8 @@ final class Duplicates {
 
   /**
    * Limit: nothing shows that an email was sent if both databases and Kafka have lost its event,
-   * unless Kabar recovers its row, or the shop dates its report before a declared restore.
+   * unless Kabar recovers its row, or the shop dates or repeats its report before a declared
+   * restore.
    */
   boolean hasLeftATrace(Message message, Message repeat, Report report) {
     boolean lostElsewhere =
@@ -121,6 +132,7 @@ final class Duplicates {
     // Limit: an erased row is not recovered, and Kabar may take its repeat for a new report.
     boolean erasedRow = report.firstRow != 0 && report.customer.has(Report.Type.ERASURE);
     return !lostByLedger.contains(message)
+        || repeatedBeforeDeclaration.contains(message)
         || (restoreDeclared && report.isDated() && !underAnotherKey && !erasedRow)
         || !(lostElsewhere || notCopied.contains(message.key()));
   }

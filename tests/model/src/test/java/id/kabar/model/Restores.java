@@ -269,6 +269,19 @@ final class Restores {
     sender.verify();
   }
 
+  /** What {@code kabar restore} does before it resumes sending. */
+  void declareAgainAfter(Runnable repeatReports) {
+    List<Report> owed = shop.reports(State.OWED);
+    repeatReports.run();
+    world.advance(Step.DURATION);
+    noteLostFromLedger(world.time.instant(), Report::isDated);
+    world.notifications.jdbc().sql("select declare_restore()").query().singleRow();
+    owed.stream()
+        .filter(each -> each.email != null && each.state == State.RECORDED)
+        .forEach(each -> guarantees.duplicates.noteRepeatedBeforeDeclaration(each.email));
+    sender.verify();
+  }
+
   void loseServer() {
     world.kafka.replace();
     restoreBoth();

@@ -354,7 +354,13 @@ final class Run {
       case FAIL_OVER_BOTH_AND_RECOVER_ORDERS -> restores.failOverBothAndRecoverOrders();
       case RESTORE_BOTH -> loseOrders(step, restores::restoreBoth);
       case LOSE_SERVER -> loseOrders(step, restores::loseServer);
-      case REPEAT_LOST_ORDERS -> runbook.repeatReports();
+      case REPEAT_LOST_ORDERS -> {
+        if (step.target() == 2) {
+          restores.declareAgainAfter(runbook::repeatReports);
+        } else {
+          runbook.repeatReports();
+        }
+      }
       case REPEAT_CORRECTIONS -> runbook.repeatCorrectionsAndErasures();
       case ABANDON_LOST_ORDERS -> runbook.abandonLostOrders();
       case ACCEPT_RESTORE -> operator.acceptRestore();

@@ -80,21 +80,8 @@ record Containers(ServerFolder folder, Compose compose, String whereToLook) {
   }
 
   private List<String> health() {
-    try {
-      Path output = Files.createTempFile("kabar-health", ".out");
-      try {
-        String[] ps = {"ps", "--format", "{{.Service}} {{.Health}}"};
-        check(
-            compose.run(folder, NO_INPUT, Redirect.to(output.toFile()), ps),
-            "Cannot list the containers");
-        return Files.readAllLines(output);
-      } finally {
-        Files.delete(output);
-      }
-    } catch (IOException e) {
-      throw new ServerFailed(
-          "Cannot write a temporary file: %s. Check the free space.".formatted(e), e);
-    }
+    String[] ps = {"ps", "--format", "{{.Service}} {{.Health}}"};
+    return output("Cannot list the containers", ps).lines().toList();
   }
 
   void stopServices() {
@@ -108,28 +95,24 @@ record Containers(ServerFolder folder, Compose compose, String whereToLook) {
   }
 
   /** Whether its service has ever started on this database. */
-  boolean hasTables(Database database, Path work) throws IOException {
-    return query(database, HAS_TABLES, work).equals("t");
+  boolean hasTables(Database database) {
+    return query(database, HAS_TABLES).equals("t");
   }
 
   /**
    * Identifies the databases by their first migration, which a restore keeps and a loss does not.
    */
-  String lineage(Path work) throws IOException {
+  String lineage() {
     var lineage = new StringJoiner("/");
     for (Database database : Database.values()) {
-      lineage.add(hasTables(database, work) ? query(database, FIRST_MIGRATED_AT, work) : "");
+      lineage.add(hasTables(database) ? query(database, FIRST_MIGRATED_AT) : "");
     }
     return lineage.toString();
   }
 
-  String query(Database database, String sql, Path work) throws IOException {
-    Path output = Files.createTempFile(work, "psql", ".out");
-    check(
-        exec(
-            database, NO_INPUT, Redirect.to(output.toFile()), "psql", "-XAtc", sql, database.url()),
-        "Cannot query the database " + database);
-    return Files.readString(output).strip();
+  String query(Database database, String sql) {
+    String[] psql = {"exec", "-T", database.container(), "psql", "-XAtc", sql, database.url()};
+    return output("Cannot query the database " + database, psql).strip();
   }
 
   void dump(Database database, Path file) {
@@ -170,6 +153,21 @@ record Containers(ServerFolder folder, Compose compose, String whereToLook) {
     check(
         exec(database, Redirect.from(dump.toFile()), Redirect.DISCARD, command),
         "Failed to restore the database " + database);
+  }
+
+  /** It passes through the server folder, because a backup must not depend on another disk. */
+  private String output(String failure, String... arguments) {
+    try {
+      Path output = Files.createTempFile(folder.path(), ".kabar", ".tmp");
+      try {
+        check(compose.run(folder, NO_INPUT, Redirect.to(output.toFile()), arguments), failure);
+        return Files.readString(output);
+      } finally {
+        Files.delete(output);
+      }
+    } catch (IOException e) {
+      throw ServerFolder.notWritten(folder.path(), e);
+    }
   }
 
   private int exec(Database database, Redirect input, Redirect output, String... command) {

@@ -64,7 +64,7 @@ public final class RestoreCheck {
         .formatted(
             backup.manifest().createdAt().truncatedTo(ChronoUnit.SECONDS),
             backup.manifest().version(),
-            containers.query(Database.ORDERS, "select count(*) from public.orders", work));
+            containers.query(Database.ORDERS, "select count(*) from public.orders"));
   }
 
   private synchronized void remove(Containers containers) {

@@ -72,8 +72,8 @@ public final class ServerBackup {
   /** From then on, notification-service raises an alert if no further backup follows. */
   private void recordTime() {
     try {
-      containers.query(Database.NOTIFICATIONS, RECORD_TIME, backups.work());
-    } catch (ServerFailed | IOException e) {
+      containers.query(Database.NOTIFICATIONS, RECORD_TIME);
+    } catch (ServerFailed e) {
       Terminal.error(
           "warning: the backup is complete, but its time was not recorded, so the alert for overdue backups does not count it. %s",
           e.getMessage());
@@ -96,7 +96,7 @@ public final class ServerBackup {
           "No backup was made, because a restore has not finished. " + BackupStatus.FINISH_RESTORE);
     }
     for (Database database : Database.values()) {
-      if (!containers.hasTables(database, backups.work())) {
+      if (!containers.hasTables(database)) {
         throw new ServerFailed(
             "No backup was made, because the database %s is empty. If its volume was lost, run `./kabar restore FILE`; otherwise start Kabar with `docker compose up -d --wait`."
                 .formatted(database));
@@ -117,7 +117,7 @@ public final class ServerBackup {
       containers.dump(database, dump);
       files.put(database.dumpName(), dump);
     }
-    String lineage = containers.lineage(backups.work());
+    String lineage = containers.lineage();
     return backups.add(occasion, folder.release().version(), startedAt, lineage, files);
   }
 }

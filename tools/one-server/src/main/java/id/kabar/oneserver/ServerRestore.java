@@ -92,13 +92,13 @@ public final class ServerRestore {
   }
 
   /**
-   * Returns when the services are healthy.
+   * Returns when the services are healthy. Sending stays paused until {@link
+   * RestoreRecovery#finish}.
    *
    * @param save whether to back up the current state first
-   * @param pause whether to pause sending until {@link RestoreRecovery#finish}
    * @param restored runs when the data is restored, before the services start
    */
-  public void run(boolean save, boolean shopRestored, boolean pause, Runnable restored) {
+  public void run(boolean save, boolean shopRestored, Runnable restored) {
     try (var _ = backups.lock()) {
       Files.deleteIfExists(backups.pauseMarker());
       if (isNew()) {
@@ -112,10 +112,8 @@ public final class ServerRestore {
       if (otherRelease) {
         containers.build(release, backups.work());
       }
-      replaceDatabases(save, shopRestored, pause);
-      if (pause) {
-        backups.mark(backups.pauseMarker(), pausedBy() + (shopRestored ? SHOP_RESTORED : ""));
-      }
+      replaceDatabases(save, shopRestored);
+      backups.mark(backups.pauseMarker(), pausedBy() + (shopRestored ? SHOP_RESTORED : ""));
       Files.deleteIfExists(backups.upgradeMarker());
       Files.delete(backups.restoreMarker());
       restored.run();
@@ -168,6 +166,7 @@ public final class ServerRestore {
     return new RestoreRecovery(
         folder.deployment().operator(OperatorApi.NOTIFICATION_SERVICE),
         folder.deployment().operator(OperatorApi.ORDER_SERVICE),
+        containers::query,
         pausedBy(),
         tableIsWhole(shopRestored));
   }
@@ -181,15 +180,13 @@ public final class ServerRestore {
     return "the restore of " + backedUpAt();
   }
 
-  private void replaceDatabases(boolean save, boolean shopRestored, boolean pause) {
+  private void replaceDatabases(boolean save, boolean shopRestored) {
     containers.stopServices();
     saveState(save);
     try {
       markUnfinished();
       containers.restore(backup, release, backups.work(), shopRestored);
-      if (pause) {
-        containers.query(Database.NOTIFICATIONS, PAUSE.replace("WHO", pausedBy()), backups.work());
-      }
+      containers.query(Database.NOTIFICATIONS, PAUSE.replace("WHO", pausedBy()));
       folder.install(release);
     } catch (ServerFailed | IOException e) {
       throw stoppedBy(e, "Fix the cause and repeat the restore.");
@@ -225,9 +222,8 @@ public final class ServerRestore {
     return new ServerFailed(described.getMessage() + " The services are stopped. " + advice, cause);
   }
 
-  private boolean hasState() throws IOException {
-    return containers.hasTables(Database.NOTIFICATIONS, backups.work())
-        || containers.hasTables(Database.ORDERS, backups.work());
+  private boolean hasState() {
+    return containers.hasTables(Database.NOTIFICATIONS) || containers.hasTables(Database.ORDERS);
   }
 
   private void start(boolean built) {

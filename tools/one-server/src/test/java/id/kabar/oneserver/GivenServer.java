@@ -35,9 +35,6 @@ final class GivenServer implements Compose, InstantSource {
   /** When the databases were first migrated. */
   String migratedAt = "1";
 
-  /** Whether a restore pauses sending. */
-  boolean pausing;
-
   /** Runs during each step. */
   Consumer<String> during = _ -> {};
 
@@ -92,7 +89,7 @@ final class GivenServer implements Compose, InstantSource {
 
   void restore(Path file, Path target, String version) throws IOException {
     new ServerRestore(file, target, release(version), this, this)
-        .run(true, false, pausing, () -> steps.add("duties"));
+        .run(true, false, () -> steps.add("duties"));
   }
 
   String upgrade(String version) throws IOException {
@@ -101,10 +98,10 @@ final class GivenServer implements Compose, InstantSource {
         .to(release(version));
   }
 
-  /** Everything in backups/ but the lock. */
+  /** Everything in backups/ but the lock and the marker of a pause. */
   List<Path> backups() throws IOException {
     try (Stream<Path> files = Files.list(folder.backups())) {
-      return files.filter(file -> !file.endsWith(".lock")).sorted().toList();
+      return files.filter(file -> !file.endsWith(".lock") && !file.endsWith(".paused")).sorted().toList();
     }
   }
 

@@ -30,7 +30,7 @@ class RestoreRecoveryTest {
   private static final String KEEPS_ALL = "'keepsChanges':true,'keepsOutcomes':true";
   private static final String UNCHECKED = "'unchecked':{'from':'then','to':'now'}";
 
-  /** The questions, the POST requests and the backup, in their order. */
+  /** The questions, the POST requests, the declaration and the backup, in their order. */
   private final List<String> steps = new CopyOnWriteArrayList<>();
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -39,6 +39,7 @@ class RestoreRecoveryTest {
   private volatile String shop = KEEPS_ALL;
   private volatile String pausedBy = OWN;
   private boolean tableIsWhole = true;
+  private boolean accepted;
 
   @BeforeEach
   void start() throws IOException {
@@ -115,23 +116,25 @@ class RestoreRecoveryTest {
     shop = fields;
     tableIsWhole = whole;
 
-    assertThat(finish(false)).isFalse();
+    assertThat(finish("no")).isFalse();
     assertThat(steps).containsExactly("question");
     assertThat(output.toString(UTF_8)).contains("repeat support's address corrections");
 
-    assertThat(finish(true)).isTrue();
+    assertThat(finish("yes")).isTrue();
     assertThat(steps).containsExactly("question", "question", "/provider/resume", "backup");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "true, question question /shop-outbox/accept-restore /provider/resume backup",
-    "false, question question /provider/resume backup"
+    "yes, '', question question /shop-outbox/accept-restore question declare /provider/resume backup",
+    "'', yes, question question question declare /provider/resume backup",
+    "'', skip, question question question /provider/resume backup"
   })
-  void uncheckedPeriodIsAcceptedOnlyOnRequestAndHoldsNoEmailBack(boolean accept, String expected) {
+  void uncheckedPeriodIsAcceptedOnlyOnRequestAndDeclaredAgainUnlessSkipped(
+      String accept, String declare, String expected) {
     shop = KEEPS_ALL + "," + UNCHECKED;
 
-    assertThat(finish(true, accept)).isTrue();
+    assertThat(finish("yes", accept, declare)).isTrue();
 
     assertThat(String.join(" ", steps)).isEqualTo(expected);
   }
@@ -140,9 +143,32 @@ class RestoreRecoveryTest {
   void scriptIsAskedNothingAndAcceptsNoPeriod() {
     shop = UNCHECKED;
 
-    assertThat(recovery().finish(null, () -> steps.add("backup"))).isTrue();
+    assertThat(recovery().finish(null, false, () -> steps.add("backup"))).isTrue();
 
-    assertThat(steps).containsExactly("/provider/resume", "backup");
+    assertThat(steps).containsExactly("declare", "/provider/resume", "backup");
+    assertThat(output.toString(UTF_8)).contains("report again", "select declare_restore()");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, false, declare /provider/resume backup",
+    "true, true, /provider/resume backup",
+    "false, false, /provider/resume backup"
+  })
+  void periodThatWasAcceptedMeanwhileIsDeclaredAgainUnlessNothingWasRepeated(
+      boolean hadPeriod, boolean nothingRepeated, String expected) {
+    accepted = hadPeriod;
+
+    assertThat(recovery().finish(null, nothingRepeated, () -> steps.add("backup"))).isTrue();
+
+    assertThat(String.join(" ", steps)).isEqualTo(expected);
+  }
+
+  @Test
+  void periodIsAssumedWhileOrderServiceDoesNotRespond() {
+    shop = "";
+
+    assertThat(recovery().hadUncheckedPeriod()).isTrue();
   }
 
   @ParameterizedTest
@@ -163,15 +189,23 @@ class RestoreRecoveryTest {
         .containsIgnoringWhitespaces(RestoreRecovery.STEPS.replace("./kabar", "kabar"));
   }
 
-  private boolean finish(Boolean... answers) {
-    Iterator<Boolean> next = List.of(answers).iterator();
-    return recovery().finish(_ -> steps.add("question") && next.next(), () -> steps.add("backup"));
+  private boolean finish(String... answers) {
+    Iterator<String> next = List.of(answers).iterator();
+    return recovery()
+        .finish(_ -> steps.add("question") ? next.next() : "", false, () -> steps.add("backup"));
   }
 
   private RestoreRecovery recovery() {
     var client =
         ServiceClient.of(URI.create("http://localhost:" + services.getAddress().getPort()));
-    return new RestoreRecovery(client, client, OWN, tableIsWhole);
+    return new RestoreRecovery(client, client, this::query, OWN, tableIsWhole);
+  }
+
+  private String query(Database database, String sql) {
+    if (database == Database.NOTIFICATIONS && sql.equals("select declare_restore()")) {
+      steps.add("declare");
+    }
+    return accepted ? "t" : "";
   }
 
   private void respond(HttpExchange exchange) throws IOException {
@@ -179,7 +213,7 @@ class RestoreRecoveryTest {
     if (exchange.getRequestMethod().equals("POST")) {
       steps.add(path);
     }
-    String table = "{'enabled':true," + shop + "}";
+    String table = shop.isEmpty() ? "null" : "{'enabled':true," + shop + "}";
     String json =
         switch (path) {
           case "/provider" -> "{'manual':'PAUSED','manualBy':'" + pausedBy + "'}";

@@ -47,6 +47,7 @@ class ServerRestoreTest {
             "pg_dump orders-db",
             "restore notifications-db declared",
             "restore orders-db",
+            "pause",
             "duties",
             "start");
     assertThat(server.databases.values()).containsOnly("first");
@@ -57,7 +58,6 @@ class ServerRestoreTest {
   @Test
   void pausesBeforeTheServicesStartAndContinuesWithoutRestoringAgain() throws IOException {
     Path file = server.backUp(14);
-    server.pausing = true;
     server.failing = "start";
     assertThatThrownBy(() -> restore(file)).hasMessageContaining("The data is restored");
     assertThat(server.steps).endsWith("restore orders-db", "pause", "duties", "start");
@@ -76,7 +76,6 @@ class ServerRestoreTest {
   @Test
   void failedPauseStartsNothingAndCannotBeContinued() {
     Path file = server.backUp(14);
-    server.pausing = true;
     server.failing = "pause";
 
     assertThatThrownBy(() -> restore(file)).hasMessageContaining("repeat the restore");
@@ -89,7 +88,6 @@ class ServerRestoreTest {
   @Test
   void continuesOnlyTheFileThatWasRestored() throws IOException {
     Path other = server.backUp(14);
-    server.pausing = true;
     Path file = server.backUp(14);
     restore(file);
     server.steps.clear();
@@ -203,7 +201,7 @@ class ServerRestoreTest {
       Files.delete(zip.getPath("folder/order-service.env"));
     }
 
-    assertThatThrownBy(() -> restore.run(true, false, false, () -> {}))
+    assertThatThrownBy(() -> restore.run(true, false, () -> {}))
         .hasMessageContaining("has no folder/order-service.env");
 
     assertThat(target.resolve("templates/receipt/en/subject.txt")).exists();

@@ -11,6 +11,7 @@ import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,7 +35,10 @@ public final class Restore implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "A file that `kabar backup` wrote.")
   private Path file = Path.of("");
 
-  @Option(names = "--yes", description = "Ask nothing. Without --pause, sending starts at once.")
+  @Option(
+      names = "--yes",
+      description =
+          "Ask nothing. If the restore leaves an unchecked period, sending stays paused until --continue.")
   private boolean confirmed;
 
   @Option(
@@ -62,6 +66,12 @@ public final class Restore implements Callable<Integer> {
   @Option(names = "--continue", description = "Finish an interrupted or paused restore of FILE.")
   private boolean continued;
 
+  @Option(
+      names = "--nothing-repeated",
+      description =
+          "The shop has repeated no report, as after a move, so do not declare the restore again before sending resumes.")
+  private boolean nothingRepeated;
+
   @Override
   public Integer call() {
     if (check) {
@@ -77,53 +87,50 @@ public final class Restore implements Callable<Integer> {
     }
     DockerInstallation.warn(System.getenv());
     Terminal.caution("%s", restore.plan());
-    if (!confirmed && !confirm("Type yes to continue: ")) {
+    if (!confirmed && !ask("Type yes to continue: ").equals("yes")) {
       Terminal.error("Nothing was changed.");
       return 1;
     }
-    restore.run(!noSave, shopRestored, pauses(), () -> announce(restore.backedUpAt()));
+    restore.run(!noSave, shopRestored, () -> announce(restore.backedUpAt()));
     return recover(restore);
   }
 
-  private boolean pauses() {
-    return !confirmed || pause || continued;
-  }
-
   /** Printed before the start, so that the owner has it even if that fails. */
-  private void announce(Instant backedUpAt) {
+  private static void announce(Instant backedUpAt) {
     Terminal.good("Restored the backup of %s.", backedUpAt);
-    if (confirmed) {
-      Terminal.info("Once `./kabar reconcile --wait 120` has returned:%n%s", RestoreRecovery.STEPS);
-    }
-    if (pauses()) {
-      Terminal.info("Nothing is sent yet. If this command ends early, repeat it with --continue.");
-    }
+    Terminal.info("Nothing is sent yet. If this command ends early, repeat it with --continue.");
   }
 
   private int recover(ServerRestore restore) {
     RestoreRecovery recovery = restore.recovery(shopRestored);
     boolean recovered = recovery.await(RECONCILIATION_TIMEOUT);
-    if (!pauses()) {
-      return recovered ? 0 : 1;
-    }
+    boolean held =
+        recovered && (pause || (confirmed && !continued && recovery.hadUncheckedPeriod()));
     Runnable backUp = () -> new ServerBackup(restore.folder()).run(null);
-    if (recovered && !pause && recovery.finish(confirmed ? null : Restore::confirm, backUp)) {
+    if (held) {
+      recovery.printFirstSteps();
+    } else if (recovered
+        && recovery.finish(confirmed ? null : Restore::ask, nothingRepeated, backUp)) {
       restore.end();
       return 0;
     }
     Terminal.caution(
-        "The pause stays. To finish, run `./kabar restore %s --continue`. If the shop's database is gone, first remove ORDERS_SHOP_OUTBOX_URL from the settings. If reconciliation is off, run `./kabar notifications resume --reason TEXT` instead.",
-        Programs.quoted(file.toString()));
-    return recovered && pause ? 0 : 1;
+        "The pause stays. To finish, run `./kabar restore %s %s--continue`. %s",
+        Programs.quoted(file.toString()),
+        confirmed ? "--yes " : "",
+        recovered
+            ? "If the shop has repeated no report, add --nothing-repeated."
+            : "If the shop's database is gone, first remove ORDERS_SHOP_OUTBOX_URL from the settings. If reconciliation is off, run `./kabar notifications resume --reason TEXT` instead.");
+    return held ? 0 : 1;
   }
 
-  private static boolean confirm(String prompt) {
+  private static String ask(String prompt) {
     Console console =
         Optional.ofNullable(System.console())
             .filter(Console::isTerminal)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException("There is no terminal to confirm on. Add --yes."));
-    return "yes".equalsIgnoreCase(String.valueOf(console.readLine("%s", prompt)).strip());
+    return String.valueOf(console.readLine("%s", prompt)).strip().toLowerCase(Locale.ROOT);
   }
 }
