@@ -43,6 +43,11 @@ public enum Question {
       Question.SECRET_OPTION,
       "EMAIL_HTTP_CREDENTIALS",
       "Authorization header, such as Bearer TOKEN (empty for none)"),
+  HTTP_KEYS(
+      "http",
+      "--http-idempotency-keys",
+      "EMAIL_HTTP_IDEMPOTENCY_KEYS",
+      "Does the API send only one email for requests with the same Idempotency-Key? yes or no (empty for no)"),
   CURRENCY(null, "--currency", "ORDERS_DEFAULT_CURRENCY", "Currency, such as EUR (empty for none)"),
   TIME_ZONE(null, "--time-zone", "EMAIL_TIME_ZONE", "Time zone, such as Asia/Jakarta"),
   LANGUAGES(
@@ -108,7 +113,7 @@ public enum Question {
 
   public boolean isOptional() {
     return isExtra()
-        || List.of(SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS, CURRENCY, LANGUAGES)
+        || List.of(SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS, HTTP_KEYS, CURRENCY, LANGUAGES)
             .contains(this);
   }
 
@@ -149,6 +154,7 @@ public enum Question {
       case SMTP_PORT -> Integer.toString(port(text));
       case SES_REGION -> region(text);
       case HTTP_URL, CHAT_WEBHOOK -> url(text);
+      case HTTP_KEYS -> yesOrNo(text);
       case CURRENCY -> text.matches("(?i)none") ? "none" : currency(text.toUpperCase(Locale.ROOT));
       case TIME_ZONE -> timeZone(text);
       case LANGUAGES -> languages(text);
@@ -219,6 +225,11 @@ public enum Question {
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException(fix, e);
     }
+  }
+
+  private static String yesOrNo(String text) {
+    require(text.matches("(?i)y(es)?|true|no?|false"), "Write yes or no.");
+    return Boolean.toString(text.matches("(?i)y(es)?|true"));
   }
 
   private static String currency(String code) {

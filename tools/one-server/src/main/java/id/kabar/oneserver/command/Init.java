@@ -86,6 +86,10 @@ public final class Init implements Runnable {
     answer("--ses-access-key-id", "ID", "AWS access key. Default: the instance's role.");
     answer("--http-url", "URL", "Base URL of the provider http.");
     answer(
+        "--http-idempotency-keys",
+        "yes|no",
+        "Whether that API sends only one email for requests with the same Idempotency-Key. Default: no.");
+    answer(
         "--secret-file",
         "FILE",
         "File with the provider's password, key or token, or - for standard input. Default: the setting's variable, such as SPRING_MAIL_PASSWORD or EMAIL_RESEND_API_KEY, then a prompt.");

@@ -8,7 +8,10 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InterviewTest {
 
@@ -50,6 +53,16 @@ class InterviewTest {
         .containsEntry(Question.SMTP_PASSWORD, "pa$$")
         .containsEntry(Question.LANGUAGES, "de,fr")
         .doesNotContainKey(Question.SMTP_PORT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Yes, true", "no, false", "'',"})
+  void asksWhetherAnHttpEndpointHonorsIdempotencyKeys(String answer, @Nullable String setting) {
+    var typed = new ArrayDeque<>(List.of("http", "https://mail.example", "", "maybe", answer, ""));
+
+    assertThat(new Interview(options, Map.of(), _ -> typed.remove()).answers().get(Question.HTTP_KEYS))
+        .isEqualTo(setting);
+    assertThat(typed).isEmpty();
   }
 
   @Test
