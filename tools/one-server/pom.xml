@@ -25,6 +25,10 @@
 			<artifactId>operator-cli</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>email-formats</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>info.picocli</groupId>
 			<artifactId>picocli</artifactId>
 		</dependency>

@@ -1,5 +1,7 @@
 package id.kabar.release;
 
+import static id.kabar.release.ServerWithShop.failsWith;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,9 +11,14 @@ import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +60,15 @@ class ReleasedServerIT {
 
   static final List<Released> RESTORED = List.of(OLDEST, LATEST);
 
+  /** No service runs with these. Compose decides between the env files and the override file. */
+  private static final String OUTDATE_SETTINGS =
+      """
+      echo 'ORDERS_DEFAULT_CURRENCY=' >>order-service.env
+      echo 'ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://shop/shop' >>order-service.env
+      printf '%s\\n' SPRING_MAIL_USERNAME=toko EMAIL_FALLBACK_PROVIDER=http EMAIL_URL=https://mail.invalid >>notification-service.env
+      echo '  order-service: {environment: {ORDERS_SHOP_OUTBOX_URL: "jdbc:mysql://db.invalid/a$$b"}}' >>compose.override.yaml
+      """;
+
   private static UnpackedRelease release;
   @TempDir private Path folder;
 
@@ -72,7 +88,71 @@ class ReleasedServerIT {
 
   @Test
   void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
+    unpackFixtures(LATEST);
+    givenReleasedServer();
+    assertUpgradeWaitsForTheLinesThatItPrints();
     assertUpgrades(LATEST);
+  }
+
+  /** Afterwards, the folder has its own settings again. */
+  private void assertUpgradeWaitsForTheLinesThatItPrints() {
+    sh(OUTDATE_SETTINGS);
+    String state = "cat .env compose.yaml; ls backups; docker compose ps --quiet | sort";
+    String before = sh(state);
+
+    Programs.Result refused = release.run(folder, "kabar upgrade --no-pull");
+
+    assertThat(refused).satisfies(failsWith("Nothing was changed"));
+    assertThat(refused.text())
+        .contains(
+            "ORDERS_DEFAULT_CURRENCY=IDR",
+            "ORDERS_SHOP_OUTBOX_URL=\"jdbc:mysql://db.invalid/a\\$b?sslMode=disable\"",
+            "STARTTLS_REQUIRED=false",
+            "EMAIL_HTTP_IDEMPOTENT_URL=https://mail.invalid");
+    assertThat(sh(state)).isEqualTo(before);
+    sh("cp '%1$s'/server/*-service.env '%1$s/server/compose.override.yaml' .".formatted(original));
+  }
+
+  @Test
+  @OnlyInProof(name = "one-server", coveredBy = "SettingsCheckTest")
+  @Execution(ExecutionMode.SAME_THREAD) // all backups name the same ports
+  void restoreOfAnOlderBackupGoesOnWithTheLinesThatItPrints() throws IOException {
+    Path backup = Files.copy(Path.of(LATEST.fixture() + "-backup.zip"), original.resolve("a.zip"));
+    withSettings(backup, "SPRING_MAIL_USERNAME=toko\nSPRING_MAIL_PASSWORD=secret\n");
+    String restore = "kabar restore --yes '%s'".formatted(backup);
+
+    Programs.Result refused = release.run(folder, restore);
+
+    assertThat(refused).satisfies(failsWith("No data was restored"));
+    assertThat(sh("docker compose ps --all --quiet")).isBlank();
+    String line =
+        refused.text().lines().filter(it -> it.contains("REQUIRED=false")).findAny().orElseThrow();
+    Files.writeString(folder.resolve("notification-service.env"), line + "\n", APPEND);
+    assertThat(sh(restore)).contains("has every event of the backup");
+    sh(restore + " --continue --nothing-repeated");
+    resumeAndRepeatPayments();
+    awaitBalance(2, 3);
+    replayAndAssertEachUnsentEmailArrivedOnce();
+  }
+
+  /** Adds settings of notification-service to a backup, and corrects their checksum. */
+  private static void withSettings(Path backup, String lines) throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(backup)) {
+      Path settings = zip.getPath("folder/notification-service.env");
+      Path manifest = zip.getPath("kabar-backup.json");
+      String checksum = sha256(settings);
+      Files.writeString(settings, Files.readString(settings) + lines);
+      Files.writeString(manifest, Files.readString(manifest).replace(checksum, sha256(settings)));
+    }
+  }
+
+  private static String sha256(Path file) throws IOException {
+    try {
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
+      return HexFormat.of().formatHex(digest);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @ParameterizedTest
@@ -81,12 +161,12 @@ class ReleasedServerIT {
       name = "one-server",
       coveredBy = {"ReleasedServerIT", "UpgradeIT"})
   void upgradeOfAnOlderVersionKeepsTheData(Released released) throws IOException {
+    unpackFixtures(released);
+    givenReleasedServer();
     assertUpgrades(released);
   }
 
   private void assertUpgrades(Released released) throws IOException {
-    unpackFixtures(released);
-    givenReleasedServer();
     String subnet = fixedSubnet();
 
     assertThat(sh("kabar upgrade --no-pull"))

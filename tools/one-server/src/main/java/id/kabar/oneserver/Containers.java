@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What backups, restores and upgrades do to the containers of a server folder. */
 record Containers(ServerFolder folder, Compose compose, String whereToLook) {
@@ -47,6 +49,12 @@ record Containers(ServerFolder folder, Compose compose, String whereToLook) {
     check(
         compose.run(next, NO_INPUT, Redirect.INHERIT, "build"),
         "Failed to build the images of Kabar " + release.version());
+  }
+
+  /** The Compose files as one, with the variables of the env files. */
+  JsonNode configuration() {
+    String failure = "Cannot read the settings, and nothing was stopped";
+    return JsonMapper.shared().readTree(output(failure, "config", "--format", "json"));
   }
 
   void startDatabases() {

@@ -164,8 +164,8 @@ public final class NewServer {
       settings.put(account + "_PASSWORD", supportPassword);
       settings.put(account + "_ROLE", "support");
     }
-    if (answers.containsKey(Question.SMTP_USER) && !"465".equals(answers.get(Question.SMTP_PORT))) {
-      settings.put("SPRING_MAIL_PROPERTIES_MAIL_SMTP_STARTTLS_REQUIRED", "true");
+    if (Boolean.parseBoolean(settings.remove(Question.HTTP_KEYS.variable()))) {
+      settings.put(Question.HTTP_KEYS.variable(), answers.get(Question.HTTP_URL));
     }
     String first = answers.getOrDefault(Question.LANGUAGES, "en").split(",", 2)[0];
     if (!first.equals("en")) { // the default is en-GB

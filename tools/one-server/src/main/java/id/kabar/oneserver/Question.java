@@ -46,7 +46,7 @@ public enum Question {
   HTTP_KEYS(
       "http",
       "--http-idempotency-keys",
-      "EMAIL_HTTP_IDEMPOTENCY_KEYS",
+      "EMAIL_HTTP_IDEMPOTENT_URL",
       "Does the API send only one email for requests with the same Idempotency-Key? yes or no (empty for no)"),
   CURRENCY(null, "--currency", "ORDERS_DEFAULT_CURRENCY", "Currency, such as EUR (empty for none)"),
   TIME_ZONE(null, "--time-zone", "EMAIL_TIME_ZONE", "Time zone, such as Asia/Jakarta"),
@@ -113,7 +113,8 @@ public enum Question {
 
   public boolean isOptional() {
     return isExtra()
-        || List.of(SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS, HTTP_KEYS, CURRENCY, LANGUAGES)
+        || List.of(
+                SMTP_PORT, SMTP_USER, SES_KEY_ID, HTTP_CREDENTIALS, HTTP_KEYS, CURRENCY, LANGUAGES)
             .contains(this);
   }
 

@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -100,13 +101,14 @@ public final class ServerRestore {
    */
   public void run(boolean save, boolean shopRestored, Runnable restored) {
     try (var _ = backups.lock()) {
-      Files.deleteIfExists(backups.pauseMarker());
       if (isNew()) {
         markUnfinished();
         OwnersFiles.unpack(backup, folder, release);
       } else {
         showKeptFiles();
       }
+      Optional<String> advice = checkSettings();
+      Files.deleteIfExists(backups.pauseMarker());
       new HostSetup(folder, compose.networks()).restore();
       boolean otherRelease = !folder.release().equals(release);
       if (otherRelease) {
@@ -117,7 +119,11 @@ public final class ServerRestore {
       Files.deleteIfExists(backups.upgradeMarker());
       Files.delete(backups.restoreMarker());
       restored.run();
-      start(otherRelease);
+      try {
+        start(otherRelease);
+      } finally {
+        advice.ifPresent(text -> Terminal.caution("%s", text));
+      }
     } catch (IOException e) {
       throw backups.failure(e);
     }
@@ -178,6 +184,19 @@ public final class ServerRestore {
   /** No pause in the backup has this operator, not even that of an earlier restore. */
   private String pausedBy() {
     return "the restore of " + backedUpAt();
+  }
+
+  /** An unfinished restore may have given the folder this release and the backup's settings. */
+  private Optional<String> checkSettings() {
+    if (!Files.exists(backups.restoreMarker())) {
+      return new SettingsCheck(containers, folder.release().version())
+          .require("Nothing was changed.");
+    }
+    String own = folder.release().version();
+    String saved = backup.manifest().version();
+    return new SettingsCheck(containers, Release.isNewer(own, saved) ? saved : own)
+        .require(
+            "No data was restored, and nothing was started; the folder has the settings to edit.");
   }
 
   private void replaceDatabases(boolean save, boolean shopRestored) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Moves a server folder to a release. Nothing changes until the backup and the images exist. */
@@ -49,6 +50,9 @@ public final class ServerUpgrade {
     try (var _ = backups.lock()) {
       Release current = folder.release();
       rejectDowngrade(current, release);
+      Optional<String> advice =
+          new SettingsCheck(containers, current.version()).require("Nothing was changed.");
+      advice.ifPresent(text -> Terminal.caution("%s", text));
       Path saved = prepare(release);
       boolean repeated =
           current.version().equals(release.version()) && Files.exists(backups.upgradeMarker());
@@ -58,6 +62,7 @@ public final class ServerUpgrade {
       String back = Files.readString(backups.upgradeMarker());
       activate(release, back);
       Files.delete(backups.upgradeMarker());
+      advice.ifPresent(text -> Terminal.caution("%s", text)); // the build's output has buried it
       return back;
     } catch (IOException e) {
       throw backups.failure(e);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A server folder of version 1.9.0 whose databases are strings. {@code OneServerIT} uses Docker.
@@ -57,6 +58,10 @@ final class GivenServer implements Compose, InstantSource {
         "COMPOSE_PROJECT_NAME=kabar-old\nSECRET=s\nPOSTGRES_PASSWORD=p\n",
         ServerFolder.PRIVATE);
     folder.write("order-service.env", "ORDERS_DEFAULT_CURRENCY=EUR\n", ServerFolder.PRIVATE);
+    folder.write(
+        "notification-service.env",
+        "EMAIL_FROM=a@toko.example\nNOTIFICATION_ORDERS_URL=http://order-service:8080\n",
+        ServerFolder.PRIVATE);
     folder.write("secrets/orders-key", "key", ServerFolder.READABLE);
     folder.write("templates/receipt/en/subject.txt", "Thanks", ServerFolder.READABLE);
     folder.install(release("1.9.0"));
@@ -101,7 +106,10 @@ final class GivenServer implements Compose, InstantSource {
   /** Everything in backups/ but the lock and the marker of a pause. */
   List<Path> backups() throws IOException {
     try (Stream<Path> files = Files.list(folder.backups())) {
-      return files.filter(file -> !file.endsWith(".lock") && !file.endsWith(".paused")).sorted().toList();
+      return files
+          .filter(file -> !file.endsWith(".lock") && !file.endsWith(".paused"))
+          .sorted()
+          .toList();
     }
   }
 
@@ -138,13 +146,15 @@ final class GivenServer implements Compose, InstantSource {
           case "restart" -> "restart " + words.getLast();
           default -> words.getFirst();
         };
-    if (!step.startsWith("psql") && !step.equals("ps")) {
+    if (!step.startsWith("psql") && !step.matches("ps|config")) {
       steps.add(step);
       during.accept(step);
     }
     try {
       if (step.equals("ps")) {
         write(output, health);
+      } else if (step.equals("config")) {
+        write(output, configuration(on));
       } else if (step.startsWith("psql") && words.get(5).contains("installed_on")) {
         write(output, migratedAt);
       } else if (step.startsWith("psql")) {
@@ -158,6 +168,15 @@ final class GivenServer implements Compose, InstantSource {
       throw new UncheckedIOException(e);
     }
     return step.equals(failing) ? 1 : 0;
+  }
+
+  private static String configuration(ServerFolder folder) {
+    var root = JsonMapper.shared().createObjectNode();
+    for (String service : List.of("order-service", "notification-service")) {
+      EnvFile.parse(folder.read(service + ".env"))
+          .forEach(root.withObject("/services/" + service + "/environment")::put);
+    }
+    return root.toString();
   }
 
   private static void write(Redirect output, String text) throws IOException {

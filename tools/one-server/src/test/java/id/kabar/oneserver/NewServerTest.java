@@ -11,8 +11,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NewServerTest {
 
@@ -62,6 +65,17 @@ class NewServerTest {
     assertThat(
             Files.readString(parent.resolve("notification-service.env")).replace("\"", "").lines())
         .contains("EMAIL_LANGUAGE=de", "EMAIL_LANGUAGES=de,fr");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, https://mail.example", "false,"})
+  void claimsIdempotencyKeysOnlyForAnEndpointThatHonorsThem(String honors, @Nullable String url) {
+    var server = new NewServer(parent, ADDRESSES, Release.running());
+    server.write(
+        Map.of(Question.HTTP_URL, "https://mail.example", Question.HTTP_KEYS, honors), HOST);
+
+    var settings = EnvFile.parse(server.folder().read("notification-service.env"));
+    assertThat(settings.get("EMAIL_HTTP_IDEMPOTENT_URL")).isEqualTo(url);
   }
 
   @Test

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "restore",
     description = {
       "Restore a backup into a server folder, or set up a server from it in an empty folder.",
-      "Verifies the file, saves the current state, restores both databases, and starts the release of this command with sending paused. Then waits for recovery, asks what the shop's table cannot answer, resumes sending, and backs up. Can be repeated after a failure."
+      "Verifies the file and the settings, saves the current state, restores both databases, and starts the release of this command with sending paused. Then waits for recovery, asks what the shop's table cannot answer, resumes sending, and backs up. Can be repeated after a failure."
     })
 public final class Restore implements Callable<Integer> {
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
     name = "upgrade",
     description = {
       "Move a server folder to the release of this command.",
-      "Backs up, pulls the base images if it can, builds the images, replaces Kabar's own files and restarts the services. Keeps your settings. Can be repeated after a failure."
+      "Checks your settings, backs up, pulls the base images if it can, builds the images, replaces Kabar's own files and restarts the services. Keeps your settings. Can be repeated after a failure."
     })
 public final class Upgrade implements Runnable {
 

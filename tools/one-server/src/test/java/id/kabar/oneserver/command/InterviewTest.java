@@ -60,7 +60,8 @@ class InterviewTest {
   void asksWhetherAnHttpEndpointHonorsIdempotencyKeys(String answer, @Nullable String setting) {
     var typed = new ArrayDeque<>(List.of("http", "https://mail.example", "", "maybe", answer, ""));
 
-    assertThat(new Interview(options, Map.of(), _ -> typed.remove()).answers().get(Question.HTTP_KEYS))
+    assertThat(
+            new Interview(options, Map.of(), _ -> typed.remove()).answers().get(Question.HTTP_KEYS))
         .isEqualTo(setting);
     assertThat(typed).isEmpty();
   }

@@ -1,0 +1,147 @@
+package id.kabar.oneserver;
+
+import static id.kabar.oneserver.EnvFile.line;
+
+import id.kabar.serviceclient.ServerFailed;
+import id.kabar.support.tls.RequiredTls;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Finds the settings of a server folder with which this release could stop sending. */
+final class SettingsCheck {
+
+  /** Before it, TLS was optional, and the provider http assumed idempotency keys. */
+  private static final String SAFE_DEFAULTS = "0.12.0";
+
+  private static final String SMTP = "SPRING_MAIL_PROPERTIES_MAIL_SMTP_";
+
+  private final ServerFolder folder;
+  private final ServiceSettings orders;
+  private final ServiceSettings notifications;
+  private final boolean hadOldDefaults;
+  private final List<String> choices = new ArrayList<>();
+
+  /**
+   * Checks nothing yet.
+   *
+   * @param version the one that has last run with these settings
+   */
+  SettingsCheck(Containers containers, String version) {
+    JsonNode configuration = containers.configuration();
+    this.folder = containers.folder();
+    this.orders = ServiceSettings.of("order-service", configuration);
+    this.notifications = ServiceSettings.of("notification-service", configuration);
+    this.hadOldDefaults = Release.isNewer(SAFE_DEFAULTS, version);
+  }
+
+  /**
+   * Returns advice for the owner, who need not follow it for emails to be sent.
+   *
+   * @param state what the command has done so far, in a sentence
+   * @throws ServerFailed with the lines to choose from
+   */
+  Optional<String> require(String state) {
+    checkRequired();
+    if (hadOldDefaults) {
+      checkShopDatabase();
+      checkLogin();
+    }
+    Optional<String> advice = hadOldDefaults ? howToKeepIdempotencyKeys() : Optional.empty();
+    if (choices.isEmpty()) {
+      return advice;
+    }
+    throw new ServerFailed(
+        "With the settings in %s, this release could stop sending. %s Add one line of each group, and repeat the command. If compose.override.yaml sets that variable, change it there.%n%n%s%s"
+            .formatted(
+                folder,
+                state,
+                String.join("\n\n", choices),
+                advice.map("\n\n"::concat).orElse("")));
+  }
+
+  private void checkRequired() {
+    if (!orders.has("ORDERS_DEFAULT_CURRENCY")) {
+      offer(
+          orders,
+          "A default currency is required",
+          "ORDERS_DEFAULT_CURRENCY=IDR # the former default, or your own currency",
+          "ORDERS_DEFAULT_CURRENCY=none # every order must name its currency");
+    }
+    if (!notifications.has("EMAIL_FROM")) {
+      offer(
+          notifications,
+          "A sender is required",
+          "EMAIL_FROM=no-reply@toko.example # with your own address");
+    }
+    if (!notifications.has("NOTIFICATION_ORDERS_URL")) {
+      offer(
+          notifications,
+          "The URL of order-service is required",
+          "NOTIFICATION_ORDERS_URL=http://order-service:8080");
+    }
+  }
+
+  private void checkShopDatabase() {
+    var setting = orders.find("ORDERS_SHOP_OUTBOX_URL").orElse(null);
+    if (setting != null && RequiredTls.forDatabase(setting.getValue())) {
+      String url = setting.getValue() + (setting.getValue().contains("?") ? "&" : "?");
+      boolean postgres = url.startsWith("jdbc:postgresql:");
+      offer(
+          orders,
+          "The shop's database now requires TLS, unless its URL states a mode",
+          line(setting.getKey(), url + (postgres ? "sslmode=require" : "sslMode=trust"))
+              + " # if that server offers TLS",
+          line(setting.getKey(), url + (postgres ? "sslmode=prefer" : "sslMode=disable"))
+              + " # as before, which may be unencrypted");
+    }
+  }
+
+  /** A login with a token has always required TLS. */
+  private void checkLogin() {
+    boolean sendsPassword =
+        uses("smtp")
+            && notifications.has("SPRING_MAIL_USERNAME")
+            && !notifications.has("EMAIL_SMTP_OAUTH2_TOKEN_URI")
+            && RequiredTls.forLogin(notifications.get("SPRING_MAIL_HOST"));
+    boolean statesTls =
+        notifications.has(SMTP + "STARTTLS_REQUIRED")
+            || notifications.is(SMTP + "STARTTLS_ENABLE", "false")
+            || notifications.is(SMTP + "SSL_ENABLE", "true")
+            || notifications.is("SPRING_MAIL_PROTOCOL", "smtps")
+            || notifications.is("SPRING_MAIL_PORT", "465");
+    if (sendsPassword && !statesTls) {
+      offer(
+          notifications,
+          "The login at the mail server now requires TLS, unless a setting switches that off",
+          SMTP + "STARTTLS_REQUIRED=true # if that server offers STARTTLS",
+          SMTP + "STARTTLS_REQUIRED=false # as before, which may send the password unencrypted");
+    }
+  }
+
+  private Optional<String> howToKeepIdempotencyKeys() {
+    boolean stated =
+        notifications.has("EMAIL_HTTP_IDEMPOTENT_URL")
+            || (notifications.has("EMAIL_IDEMPOTENCY_KEYS")
+                && !notifications.is("EMAIL_FALLBACK_PROVIDER", "http"));
+    return notifications
+        .find("EMAIL_URL")
+        .filter(_ -> uses("http") && !stated)
+        .map(
+            url ->
+                "The provider http no longer assumes idempotency keys, so an email whose response is lost waits for an operator. If your endpoint honors Idempotency-Key, add this line to notification-service.env, and apply it with `docker compose up -d --wait` once this release runs:%n  %s"
+                    .formatted(line("EMAIL_HTTP_IDEMPOTENT_URL", url.getValue())));
+  }
+
+  private boolean uses(String provider) {
+    return (provider.equals("http") && !notifications.has("EMAIL_PROVIDER"))
+        || notifications.is("EMAIL_PROVIDER", provider)
+        || notifications.is("EMAIL_FALLBACK_PROVIDER", provider);
+  }
+
+  private void offer(ServiceSettings settings, String problem, String... lines) {
+    choices.add(
+        "%s. In %s.env:%n  %s".formatted(problem, settings.service(), String.join("\n  ", lines)));
+  }
+}

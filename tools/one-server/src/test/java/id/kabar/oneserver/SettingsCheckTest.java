@@ -1,0 +1,163 @@
+package id.kabar.oneserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code ReleasedServerIT} adds such lines to the folder and the backup of the last release. */
+class SettingsCheckTest {
+
+  private static final String LOGIN =
+      "EMAIL_PROVIDER=smtp SPRING_MAIL_HOST=mail SPRING_MAIL_USERNAME=toko ";
+  private static final String SMTP = "SPRING_MAIL_PROPERTIES_MAIL_SMTP_";
+  private static final String REMOTE_SHOP =
+      "ORDERS_SHOP_OUTBOX_URL=jdbc:postgresql://db.example/shop";
+  private static final String HTTP = "EMAIL_URL=https://mail.example ";
+
+  @TempDir private Path root;
+  private GivenServer server;
+
+  @BeforeEach
+  void createServer() throws IOException {
+    server = new GivenServer(root);
+    server.folder.install(server.release("0.11.0"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "ORDERS_DEFAULT_CURRENCY= | ORDERS_DEFAULT_CURRENCY=IDR",
+        "EMAIL_FROM= | EMAIL_FROM=",
+        "NOTIFICATION_ORDERS_URL= | NOTIFICATION_ORDERS_URL=http://order-service:8080",
+        REMOTE_SHOP + " | /shop?sslmode=prefer",
+        "ORDERS_SHOPOUTBOX_URL=jdbc:mysql://10.0.0.5/shop?a=b | ORDERS_SHOPOUTBOX_URL=\"jdbc:mysql://10.0.0.5/shop?a=b&sslMode=disable\"",
+        LOGIN + "| STARTTLS_REQUIRED=false",
+        LOGIN + SMTP + "STARTTLS_ENABLE=true | STARTTLS_REQUIRED=true",
+        LOGIN + "EMAIL_PROVIDER=ses EMAIL_FALLBACK_PROVIDER=smtp | STARTTLS_REQUIRED=true"
+      })
+  void eachPrintedLineLetsTheCheckPass(String settings, String printed) {
+    add(server.folder, settings.split(" "));
+
+    String message =
+        assertThatThrownBy(() -> check("0.11.0"))
+            .hasMessageContaining(printed)
+            .actual()
+            .getMessage();
+
+    List<String> lines = message.lines().filter(line -> line.startsWith("  ")).toList();
+    assertThat(lines).isNotEmpty();
+    for (String line : lines) {
+      add(server.folder, settings.split(" "));
+      add(server.folder, line.strip());
+      assertThat(check("0.11.0")).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ORDERS_DEFAULT_CURRENCY= ORDERS_DEFAULTCURRENCY=none",
+        "ORDERS_SHOP_OUTBOX_URL=jdbc:postgresql://host.docker.internal:5432/shop",
+        REMOTE_SHOP + "?sslmode=verify-full",
+        LOGIN + "SPRING_MAIL_USERNAME=",
+        LOGIN + "SPRING_MAIL_PORT=465",
+        LOGIN + "SPRING_MAIL_PROTOCOL=smtps",
+        LOGIN + SMTP + "SSL_ENABLE=true",
+        LOGIN + SMTP + "STARTTLS_ENABLE=false",
+        LOGIN + "EMAIL_SMTP_OAUTH2_TOKEN_URI=https://login.example",
+        LOGIN + "EMAIL_PROVIDER=ses",
+        HTTP + "EMAIL_PROVIDER=ses",
+        HTTP + "EMAIL_IDEMPOTENCY_KEYS=false",
+        HTTP + "EMAIL_HTTP_IDEMPOTENT_URL=https://mail.example"
+      })
+  void acceptsSettingsWhoseMeaningHasNotChanged(String settings) {
+    add(server.folder, settings.split(" "));
+
+    assertThat(check("0.11.0")).isEmpty();
+  }
+
+  @Test
+  void folderThatAlreadyRunsWithTheNewDefaultsNeedsOnlyTheRequiredSettings() {
+    add(
+        server.folder,
+        (REMOTE_SHOP + " " + LOGIN + HTTP + "EMAIL_FALLBACK_PROVIDER=http").split(" "));
+    assertThat(check("0.12.0")).isEmpty();
+
+    add(server.folder, "EMAIL_FROM=");
+    assertThatThrownBy(() -> check("0.12.0")).hasMessageContaining("EMAIL_FROM=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "EMAIL_PROVIDER=",
+        "EMAIL_PROVIDER=http",
+        "EMAIL_PROVIDER=ses EMAIL_FALLBACK_PROVIDER=http EMAIL_IDEMPOTENCY_KEYS=false"
+      })
+  void saysHowToKeepTheIdempotencyKeysOfHttp(String settings) {
+    String line = "EMAIL_HTTP_IDEMPOTENT_URL=https://mail.example";
+    add(server.folder, (HTTP + settings).split(" "));
+    assertThat(check("0.11.0").orElseThrow()).endsWith(line);
+
+    add(server.folder, "EMAIL_FROM=");
+    assertThatThrownBy(() -> check("0.11.0")).hasMessageEndingWith(line);
+  }
+
+  @Test
+  void upgradeAndRestoreNameEveryGroupAndChangeNothing() throws IOException {
+    Path file = server.backUp(null);
+    add(server.folder, REMOTE_SHOP, "EMAIL_FROM=");
+
+    assertThatThrownBy(() -> server.upgrade("0.12.0"))
+        .hasMessageContainingAll("sslmode=require", "EMAIL_FROM=", "Nothing was changed");
+    assertThatThrownBy(() -> server.restore(file, server.folder.path(), "0.12.0"))
+        .hasMessageContainingAll("sslmode=require", "EMAIL_FROM=", "Nothing was changed");
+
+    assertThat(server.steps).isEmpty();
+    assertThat(server.backups()).containsExactly(file);
+    assertThat(server.folder.release().version()).isEqualTo("0.11.0");
+  }
+
+  @Test
+  void restoreOfAnOlderBackupIntoAnEmptyFolderGoesOnOnlyWithALine() throws IOException {
+    add(server.folder, REMOTE_SHOP);
+    Path file = server.backUp(null);
+    Path target = Files.createDirectory(root.resolve("new"));
+    server.databases.clear();
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThatThrownBy(() -> server.restore(file, target, "0.12.0"))
+          .hasMessageContainingAll(target.toString(), "sslmode=require", "No data was restored");
+    }
+    assertThat(server.steps).isEmpty();
+
+    add(ServerFolder.open(target), REMOTE_SHOP + "?sslmode=require");
+    server.restore(file, target, "0.12.0");
+
+    assertThat(server.steps).endsWith("start");
+    assertThat(server.databases.values()).containsOnly("first");
+  }
+
+  private Optional<String> check(String version) {
+    return new SettingsCheck(new Containers(server.folder, server), version).require("");
+  }
+
+  private static void add(ServerFolder folder, String... lines) {
+    for (String line : lines) {
+      String file = line.startsWith("ORDERS_") ? "order-service.env" : "notification-service.env";
+      folder.write(file, folder.read(file) + line + "\n", ServerFolder.PRIVATE);
+    }
+  }
+}
