@@ -94,7 +94,8 @@ public final class GivenFeed implements AutoCloseable {
       }
       Map<String, ?> body = body(exchange.getRequestURI().toString());
       exchange.getResponseHeaders().add("Content-Type", "application/json");
-      exchange.sendResponseHeaders(forbidden ? 403 : body.isEmpty() ? 404 : 200, 0);
+      boolean refused = forbidden && !path.equals("/corrected-orders");
+      exchange.sendResponseHeaders(refused ? 403 : body.isEmpty() ? 404 : 200, 0);
       exchange.getResponseBody().write(JsonMapper.shared().writeValueAsBytes(body));
     }
   }

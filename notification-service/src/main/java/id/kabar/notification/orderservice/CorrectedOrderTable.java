@@ -140,6 +140,11 @@ final class CorrectedOrderTable {
         .update();
   }
 
+  /** Makes the emails of every instance wait until one has received the list's last page. */
+  void markIncomplete() {
+    jdbc.sql("update corrected_order_state set completed_on = ''").update();
+  }
+
   /** Has no effect on a database that has changed since the state was read. */
   void markComplete(State state) {
     jdbc.sql("update corrected_order_state set completed_on = ?").param(state.database()).update();

@@ -32,7 +32,9 @@ import tools.jackson.databind.node.ObjectNode;
  * restore of order-service's database. Its cursor is stored with it, so whatever a restore removes
  * here is requested again, and the {@link RecentEntries} are written back in case both have lost
  * them. Sending depends on the request only if a restore may have removed entries, while more pages
- * follow, or while order-service recovers its own list from the shop's outbox.
+ * follow, while order-service recovers its own list from the shop's outbox, or after a refusal of
+ * this service's credentials. Unlike an outage, a refusal hides changes that order-service goes on
+ * accepting.
  */
 @Component
 public class CorrectedOrders {
@@ -72,6 +74,7 @@ public class CorrectedOrders {
   private volatile long refreshAt = System.nanoTime();
   private volatile boolean current;
   private volatile boolean recovering;
+  private volatile @Nullable String refusal;
   private long requestAt = System.nanoTime();
   private @Nullable State followed;
 
@@ -163,8 +166,8 @@ public class CorrectedOrders {
     if (!forSending(this::refreshIfStale)) {
       throw new OrderLookupFailed(
           "emails wait for the list of corrected and erased orders: "
-              + client
-                  .failure()
+              + refusal()
+                  .or(client::failure)
                   .orElse(
                       recovering
                           ? "order-service is recovering it from the shop's outbox"
@@ -177,8 +180,8 @@ public class CorrectedOrders {
    * Refreshes the list, by at most one page, unless that was just done. Call it outside a
    * transaction.
    *
-   * @return false if more pages follow, or if a restore may have removed entries and order-service
-   *     has not returned its last page since
+   * @return false if more pages follow, or if order-service has not returned its last page since a
+   *     refusal, or since a restore that may have removed entries
    */
   public boolean refreshIfStale() {
     if (isDue(refreshAt)) {
@@ -209,6 +212,11 @@ public class CorrectedOrders {
     while (locked(() -> update(true)) == Received.PART) {}
   }
 
+  /** Why the request for the list was refused, unless one has succeeded since. */
+  Optional<String> refusal() {
+    return Optional.ofNullable(refusal);
+  }
+
   private Received update(boolean mayRequest) {
     State state = table.state();
     follow(state);
@@ -222,6 +230,7 @@ public class CorrectedOrders {
     }
     current =
         !recovering
+            && refusal == null
             && received != Received.PART
             && (received == Received.ALL || !client.isConfigured() || !state.mayHaveLostEntries());
     refreshAt = System.nanoTime() + MAX_AGE.toNanos();
@@ -254,8 +263,13 @@ public class CorrectedOrders {
               PAGE_SIZE);
     } catch (OrderServiceException e) {
       requestAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
+      if (e.isRefusal()) {
+        refusal = e.getMessage();
+        table.markIncomplete(); // so that a restart during an outage does not end the wait
+      }
       return Received.NOTHING;
     }
+    refusal = null;
     if (Boolean.TRUE.equals(page.unknownCursor()) || wasRestored(state, page)) {
       return Received.OTHER_LIST;
     }

@@ -221,11 +221,13 @@ public class OrderServiceClient {
               + "); check it and notification.orders.url"
               + (e.contains(SSLException.class) ? " and .ssl-bundle" : ""));
     } catch (TokenUnavailable e) {
-      throw new OrderServiceException(
-          0,
+      String message =
           "no token for order-service ("
               + e.getMessage()
-              + "); check the issuer and notification.orders.oauth2.*");
+              + "); check the issuer and notification.orders.oauth2.*";
+      throw e.isPermanent()
+          ? OrderServiceException.withoutCredentials(message)
+          : new OrderServiceException(0, message);
     } catch (RestClientException | HttpMessageConversionException | IllegalStateException e) {
       throw new OrderServiceException(
           0, "the response of order-service " + describe(e) + "; check notification.orders.url");
@@ -265,14 +267,13 @@ public class OrderServiceClient {
     try {
       String token = Files.readString(file).strip();
       if (!BEARER_TOKEN.matcher(token).matches()) {
-        throw new OrderServiceException(
-            0, "notification.orders.token-file must contain one API key or token and nothing else");
+        throw OrderServiceException.withoutCredentials(
+            "notification.orders.token-file must contain one API key or token and nothing else");
       }
       return token;
     } catch (IOException e) {
       // The message of a missing file is its name, which may be a key in the wrong setting.
-      throw new OrderServiceException(
-          0,
+      throw OrderServiceException.withoutCredentials(
           "notification.orders.token-file cannot be read ("
               + e.getClass().getSimpleName()
               + "); set it to the path of a readable file");

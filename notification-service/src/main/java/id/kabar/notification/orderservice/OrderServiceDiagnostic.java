@@ -5,6 +5,9 @@ import id.kabar.operators.diagnostics.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -13,15 +16,19 @@ import tools.jackson.databind.JsonNode;
 @Component
 class OrderServiceDiagnostic implements Diagnostic {
 
+  private static final Logger log = LoggerFactory.getLogger(OrderServiceDiagnostic.class);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final String SECRET_WAITS = "select exists (select from inbox where confidential)";
 
   private final OrderServiceClient orders;
+  private final CorrectedOrders corrected;
   private final JdbcClient jdbc;
 
-  OrderServiceDiagnostic(OrderServiceClient orders, JdbcClient jdbc) {
+  OrderServiceDiagnostic(OrderServiceClient orders, CorrectedOrders corrected, JdbcClient jdbc) {
     this.orders = orders;
+    this.corrected = corrected;
     this.jdbc = jdbc;
   }
 
@@ -39,16 +46,29 @@ class OrderServiceDiagnostic implements Diagnostic {
               "Set notification.orders.url."));
     }
     try {
+      corrected.refreshIfStale();
+    } catch (DataAccessException e) {
+      log.debug("Failed to refresh the corrected orders; the database has its own check", e);
+    }
+    return List.of(corrected.refusal().map(OrderServiceDiagnostic::emailsWait).orElseGet(this::readOrders));
+  }
+
+  private static Finding emailsWait(String refusal) {
+    return Finding.error(
+        "All emails wait, because this service may not read /corrected-orders: " + refusal + ".",
+        "Correct this service's key or token; see docs/guides/authentication.md. Sending then resumes automatically.");
+  }
+
+  private Finding readOrders() {
+    try {
       orders.list(JsonNode.class, TIMEOUT, "/orders?limit=1");
-      return List.of(
-          orders.isForbidden(TIMEOUT, "/emails/" + new UUID(0, 0) + "/secret")
+      return orders.isForbidden(TIMEOUT, "/emails/" + new UUID(0, 0) + "/secret")
               ? withoutSecrets()
-              : Finding.ok("order-service accepts this service's requests."));
+              : Finding.ok("order-service accepts this service's requests.");
     } catch (OrderServiceException e) {
-      return List.of(
-          Finding.error(
+      return Finding.error(
               "Cannot read orders: " + e.getMessage() + ".",
-              "Start order-service or correct notification.orders.*; see docs/guides/authentication.md."));
+              "Start order-service or correct notification.orders.*; see docs/guides/authentication.md.");
     }
   }
 

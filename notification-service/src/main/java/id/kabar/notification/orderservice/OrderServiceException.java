@@ -8,15 +8,32 @@ public final class OrderServiceException extends RuntimeException {
 
   private final int status;
   private final @Nullable String problem;
+  private final boolean refusal;
 
   public OrderServiceException(int status, String message) {
     this(status, message, null);
   }
 
   OrderServiceException(int status, String message, @Nullable String problem) {
+    this(status, message, problem, status == 401 || status == 403);
+  }
+
+  private OrderServiceException(
+      int status, String message, @Nullable String problem, boolean refusal) {
     super(message);
     this.status = status;
     this.problem = problem;
+    this.refusal = refusal;
+  }
+
+  /** The request was not sent, because the settings yield no key or token. */
+  static OrderServiceException withoutCredentials(String message) {
+    return new OrderServiceException(0, message, null, true);
+  }
+
+  /** Whether this service lacks valid credentials for the request, as opposed to an outage. */
+  boolean isRefusal() {
+    return refusal;
   }
 
   /** For HTTP 409 and 410, the end of the problem's type, such as {@code customer-erased}. */

@@ -5,6 +5,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static java.time.temporal.ChronoUnit.MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,10 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import id.kabar.notification.orderservice.CorrectedOrderTasks.FormerAddress;
 import id.kabar.notification.store.GivenStore;
+import id.kabar.operators.diagnostics.Finding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -115,6 +121,59 @@ class CorrectedOrdersIT {
     assertKnowsBoth(instance);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {401, 403})
+  void emailsWaitFromARefusalUntilTheListIsReceived(int status) {
+    CorrectedOrders running = startInstance();
+    var refusal = ORDER_SERVICE.stubFor(get(anyUrl()).willReturn(okJson("{}").withStatus(status)));
+    running.refresh();
+    ORDER_SERVICE.removeStub(refusal);
+    var outage = ORDER_SERVICE.stubFor(get(anyUrl()).willReturn(serviceUnavailable()));
+
+    running.refresh();
+
+    assertThatThrownBy(running::requireCurrent)
+        .isInstanceOfSatisfying(OrderLookupFailed.class, e -> assertThat(e.isPermanent()).isFalse())
+        .hasMessageContainingAll("emails wait", "HTTP " + status);
+    assertThat(startInstance().refreshIfStale()).as("after a restart").isFalse();
+    ORDER_SERVICE.removeStub(outage);
+    running.refresh();
+    assertKnowsBoth(running);
+    respond(serviceUnavailable());
+    assertThat(startInstance().refreshIfStale()).as("in a later outage").isTrue();
+  }
+
+  @Test
+  void instanceWithoutAKeyWaitsAlthoughAnotherReceivesTheList(@TempDir Path folder)
+      throws IOException {
+    for (Path key : List.of(folder.resolve("missing"), Files.createFile(folder.resolve("empty")))) {
+      var client = GivenClient.with(Map.of("orders.url", url(), "orders.token-file", key.toString()));
+      var withoutKey = new CorrectedOrders(client, jdbc);
+      withoutKey.refresh();
+
+      assertKnowsBoth(startInstance());
+      ReflectionTestUtils.setField(withoutKey, "refreshAt", System.nanoTime());
+
+      assertThatThrownBy(withoutKey::requireCurrent).hasMessageContaining("token-file");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/corrected-orders, false, 'All emails wait, because this service may not read /corrected-orders'",
+    "/orders,           true,  Cannot read orders"
+  })
+  void onlyARefusalOfTheListHoldsEmailsAndDoctorSaysSo(String path, boolean sends, String finding) {
+    ORDER_SERVICE.stubFor(get(urlPathEqualTo(path)).willReturn(okJson("{}").withStatus(403)));
+    OrderServiceClient client = GivenClient.with(Map.of("orders.url", url()));
+    var instance = new CorrectedOrders(client, jdbc);
+
+    List<Finding> findings = new OrderServiceDiagnostic(client, instance, jdbc).run();
+
+    assertThat(findings).singleElement().asString().contains("ERROR", finding, "HTTP 403");
+    assertThat(instance.refreshIfStale()).isEqualTo(sends);
+  }
+
   @Test
   void runningInstanceWritesBackWhatARestoreRemoved() {
     CorrectedOrders running = startInstance();
@@ -192,7 +251,7 @@ class CorrectedOrdersIT {
 
   @Test
   void onlyARestoreAfterTheUpgradeHoldsEmailsIfTheListWasNeverReceived() {
-    respond(okJson("{}").withStatus(401));
+    respond(serviceUnavailable());
     run("update corrected_order_state set completed_on = null");
 
     run("update ledger_checkpoint set rewound_at = now() - interval '1 day'");
@@ -473,8 +532,11 @@ class CorrectedOrdersIT {
   }
 
   private static CorrectedOrders newInstance() {
-    String url = "http://127.0.0.1:" + ORDER_SERVICE.port();
-    return new CorrectedOrders(GivenClient.with(Map.of("orders.url", url)), jdbc);
+    return new CorrectedOrders(GivenClient.with(Map.of("orders.url", url())), jdbc);
+  }
+
+  private static String url() {
+    return "http://127.0.0.1:" + ORDER_SERVICE.port();
   }
 
   private static ResponseDefinitionBuilder list(String fields) {

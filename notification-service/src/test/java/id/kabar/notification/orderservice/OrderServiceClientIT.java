@@ -118,7 +118,9 @@ class OrderServiceClientIT {
     advanceMinutes(6);
     assertThat(tokenSentBy(client)).isEqualTo(first);
     advanceMinutes(6);
-    assertThatThrownBy(() -> tokenSentBy(client)).hasMessageContaining("no token");
+    assertThatThrownBy(() -> tokenSentBy(client))
+        .hasMessageContaining("no token")
+        .hasFieldOrPropertyWithValue("refusal", false);
     assertThat(client.failure().orElseThrow()).contains("notification.orders.oauth2");
 
     issuer.process().start();
@@ -145,11 +147,12 @@ class OrderServiceClientIT {
     for (int request = 0; request < 10; request++) {
       assertThatThrownBy(() -> tokenSentBy(client))
           .hasMessageContaining("invalid_client")
-          .hasMessageNotContaining("mistyped");
+          .hasMessageNotContaining("mistyped")
+          .hasFieldOrPropertyWithValue("refusal", true);
     }
 
     assertThat(issuer.tokenRequests()).isEqualTo(before + 1);
-    assertThat(new OrderServiceDiagnostic(client, mock()).run())
+    assertThat(new OrderServiceDiagnostic(client, mock(), mock()).run())
         .extracting(Finding::severity)
         .containsExactly(Severity.ERROR);
   }

@@ -99,6 +99,11 @@ enum Action {
   LOSE_KAFKA_RECORDS(Theme.INFRASTRUCTURE, 2),
   STOP_ORDER_SERVICE(Theme.INFRASTRUCTURE, 1),
   SEND_WITHOUT_ORDER_SERVICE(Theme.INFRASTRUCTURE, 1),
+  /**
+   * order-service accepts a correction while it rejects notification-service's credentials. With
+   * the target 1 it then stops, and with the target 2 notification-service restarts too.
+   */
+  SEND_WITHOUT_CREDENTIALS(Theme.INFRASTRUCTURE, 1),
   STOP_RELAY(Theme.INFRASTRUCTURE, 1),
   START_SERVICES(Theme.INFRASTRUCTURE, 3),
   PAUSE(Theme.INFRASTRUCTURE, 1),

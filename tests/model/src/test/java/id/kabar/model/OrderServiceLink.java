@@ -24,6 +24,9 @@ final class OrderServiceLink implements ClientHttpRequestFactory {
   /** Whether order-service runs, also for the shop and for operators. */
   volatile boolean up = true;
 
+  /** Whether order-service rejects the credentials of notification-service. */
+  volatile boolean refuses;
+
   OrderServiceLink(SteppedService orderService) {
     this.orderService = orderService;
   }
@@ -51,6 +54,9 @@ final class OrderServiceLink implements ClientHttpRequestFactory {
       protected ClientHttpResponse executeInternal() throws IOException {
         if (!up) {
           throw new ConnectException("Connection refused");
+        }
+        if (refuses) {
+          return new MockClientHttpResponse(new byte[0], 401);
         }
         MockHttpServletResponse served = orderService.exchange(method, uri, getBodyAsBytes());
         var response =

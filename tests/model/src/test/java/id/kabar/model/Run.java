@@ -325,6 +325,7 @@ final class Run {
       case CRASH -> sender.restart();
       case STOP_ORDER_SERVICE -> stopOrderService();
       case SEND_WITHOUT_ORDER_SERVICE -> sendWithoutOrderService();
+      case SEND_WITHOUT_CREDENTIALS -> sendWithoutCredentials(step);
       case STOP_RELAY -> world.relay.running = false;
       case START_SERVICES -> {
         world.link.up = true;
@@ -532,6 +533,26 @@ final class Run {
     Guarantee.SENDS_WITHOUT_ORDER_SERVICE.require(
         !world.provider.accepted(receipt).isEmpty(), receipt::toString);
     apply(Action.START_SERVICES);
+  }
+
+  private void sendWithoutCredentials(Step step) {
+    Sequences.parse("START_SERVICES SEND QUEUE").forEach(this::apply);
+    entrances.report(shop.correct(shop.customers().getLast()));
+    world.link.refuses = true;
+    world.advance(Step.DURATION);
+    world.readCorrections();
+    sender.send(Response.ACCEPT);
+    world.link.refuses = false;
+    if (step.target() > 0) {
+      world.link.up = false;
+      world.orderService.crash();
+      if (step.target() == 2) {
+        apply(Action.CRASH);
+      }
+      world.advance(Duration.ofMinutes(1));
+      apply(Action.SEND);
+      apply(Action.START_SERVICES);
+    }
   }
 
   private void loseOrders(Step step, Runnable restore) {

@@ -145,6 +145,7 @@ final class World implements AutoCloseable {
     finalStates.reset();
     ids.next = new TimeOrderedIds(time, new SplittableRandom(0));
     link.up = true;
+    link.refuses = false;
     orderService.crash();
     String settings = orderService.beans().getBeanNamesForType(EmailSettings.class)[0];
     EmailSettings changed = emailSettings(variant.showsPrivateSubjects());
