@@ -7,9 +7,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -43,14 +45,28 @@ public final class StoredHeaders {
     return JsonMapper.shared().writeValueAsString(stored);
   }
 
-  /** Returns the headers as they were. */
+  /**
+   * Returns the headers as they were. A malformed one counts as absent, so that it cannot fail a
+   * batch of other emails. An email that loses its type in this way becomes a dead letter.
+   */
   public static Headers read(String stored) {
     Headers headers = new RecordHeaders();
-    for (JsonNode header : JsonMapper.shared().readTree(stored)) {
-      headers.add(
-          header.get(0).stringValue(), Base64.getDecoder().decode(header.get(1).stringValue()));
+    for (JsonNode header : StoredEvent.of(stored.getBytes(UTF_8)).json()) {
+      parse(header).ifPresent(headers::add);
     }
     return headers;
+  }
+
+  private static Optional<Header> parse(JsonNode header) {
+    if (!header.path(0).isString() || !header.path(1).isString()) {
+      return Optional.empty();
+    }
+    try {
+      byte[] value = Base64.getDecoder().decode(header.path(1).stringValue());
+      return Optional.of(new RecordHeader(header.path(0).stringValue(), value));
+    } catch (IllegalArgumentException notBase64) {
+      return Optional.empty();
+    }
   }
 
   /** Returns a header's text; null if it is absent. */
