@@ -2,6 +2,7 @@ package id.kabar.orders.order.correction;
 
 import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
@@ -116,6 +117,20 @@ class AddressChangesIT {
     Response first = after(cursor + "&limit=1");
     assertThat(listed(first, "erasedOrderIds")).containsExactly(erased);
     assertThat(listed(after(first.text("nextCursor")), "orderIds")).containsExactly(order);
+  }
+
+  @Test
+  void commitWaitsForTheLogNoLongerThanAStatementMayRun() throws SQLException {
+    try (Connection waiting = transaction();
+        Connection hanging = transaction()) {
+      execute(hanging, ERASE_LONG_AGO.formatted(erased));
+      execute(hanging, "set constraints all immediate");
+      execute(waiting, ERASE_LONG_AGO.formatted(order));
+      execute(waiting, "set local statement_timeout = '500ms'");
+      waiting.setNetworkTimeout(Runnable::run, 20_000); // ends the test if the commit does not end
+
+      assertThatThrownBy(waiting::commit).hasFieldOrPropertyWithValue("SQLState", "55P03");
+    }
   }
 
   @Test
