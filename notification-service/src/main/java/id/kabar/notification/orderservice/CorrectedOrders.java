@@ -47,6 +47,9 @@ public class CorrectedOrders {
   /** Short, because a request is made while emails are claimed. */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+  /** How long one caller goes on requesting pages. It may hold a claim meanwhile. */
+  private static final Duration MAX_READING = Duration.ofSeconds(1);
+
   /** Small enough for the timeout. */
   private static final int PAGE_SIZE = 500;
 
@@ -64,6 +67,13 @@ public class CorrectedOrders {
     OTHER_LIST
   }
 
+  /** The stored copy, as of the latest refresh. */
+  private enum Copy {
+    CURRENT,
+    MORE_PAGES,
+    INCOMPLETE
+  }
+
   private final OrderServiceClient client;
   private final CorrectedOrderTable table;
   private final RecentEntries recent = new RecentEntries();
@@ -72,7 +82,7 @@ public class CorrectedOrders {
   private final ReentrantLock updating = new ReentrantLock(true);
 
   private volatile long refreshAt = System.nanoTime();
-  private volatile boolean current;
+  private volatile Copy copy = Copy.INCOMPLETE;
   private volatile boolean recovering;
   private volatile @Nullable String refusal;
   private long requestAt = System.nanoTime();
@@ -163,7 +173,11 @@ public class CorrectedOrders {
    * @throws OrderLookupFailed if the list may lack entries
    */
   public void requireCurrent() {
-    if (!forSending(this::refreshIfStale)) {
+    Copy refreshed = forSending(this::refreshedCopy);
+    if (refreshed == Copy.MORE_PAGES) {
+      throw new OrderLookupFailed.MorePages();
+    }
+    if (refreshed == Copy.INCOMPLETE) {
       throw new OrderLookupFailed(
           "emails wait for the list of corrected and erased orders: "
               + refusal()
@@ -177,18 +191,27 @@ public class CorrectedOrders {
   }
 
   /**
-   * Refreshes the list, by at most one page, unless that was just done. Call it outside a
-   * transaction.
+   * Refreshes the list, unless that was just done. The caller that receives a page also requests the
+   * next ones, for a limited time. Call it outside a transaction.
    *
    * @return false if more pages follow, or if order-service has not returned its last page since a
    *     refusal, or since a restore that may have removed entries
    */
   public boolean refreshIfStale() {
+    return refreshedCopy() == Copy.CURRENT;
+  }
+
+  private Copy refreshedCopy() {
     if (isDue(refreshAt)) {
+      long until = System.nanoTime() + MAX_READING.toNanos();
       // Checked again, so that concurrent emails share one request.
-      locked(() -> isDue(refreshAt) ? update(isDue(requestAt)) : Received.NOTHING);
+      Received received =
+          locked(() -> isDue(refreshAt) ? update(isDue(requestAt)) : Received.NOTHING);
+      while (received == Received.PART && !isDue(until)) {
+        received = locked(() -> update(isDue(requestAt)));
+      }
     }
-    return current;
+    return copy;
   }
 
   /**
@@ -228,11 +251,15 @@ public class CorrectedOrders {
     if (received == Received.ALL && !recovering && !state.isComplete()) {
       table.markComplete(state);
     }
-    current =
+    boolean complete =
         !recovering
             && refusal == null
-            && received != Received.PART
             && (received == Received.ALL || !client.isConfigured() || !state.mayHaveLostEntries());
+    if (received == Received.PART) {
+      copy = Copy.MORE_PAGES;
+    } else {
+      copy = complete ? Copy.CURRENT : Copy.INCOMPLETE;
+    }
     refreshAt = System.nanoTime() + MAX_AGE.toNanos();
     return received;
   }

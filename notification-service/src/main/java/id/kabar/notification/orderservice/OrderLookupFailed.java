@@ -1,7 +1,14 @@
 package id.kabar.notification.orderservice;
 
 /** order-service did not return the requested data. */
-public final class OrderLookupFailed extends RuntimeException {
+public sealed class OrderLookupFailed extends RuntimeException {
+
+  /** order-service responds, and the rest of its corrected and erased orders is being read. */
+  public static final class MorePages extends OrderLookupFailed {
+    public MorePages() {
+      super("emails wait for the list of corrected and erased orders, which is being read", false);
+    }
+  }
 
   private final boolean permanent;
 

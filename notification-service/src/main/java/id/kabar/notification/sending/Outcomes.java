@@ -39,7 +39,7 @@ class Outcomes {
 
   private static final Duration ORDER_SERVICE_RETRY = Duration.ofSeconds(10);
 
-  /** Keeps an email whose provider is suspended from being claimed in a tight loop. */
+  /** Keeps an email that cannot be tried yet from being claimed in a tight loop. */
   private static final Duration NOT_CALLED_RETRY = Duration.ofSeconds(1);
 
   private final RetryPolicy retries;
@@ -127,6 +127,10 @@ class Outcomes {
       ClaimedEmail email, Route route, Visibility visibility, RuntimeException thrown) {
     String message = String.valueOf(thrown.getMessage());
     return switch (thrown) {
+      case OrderLookupFailed.MorePages _ -> {
+        unaddressed.increment();
+        yield new Outcome("unaddressed", Retry.notTried(email, NOT_CALLED_RETRY), false);
+      }
       case OrderLookupFailed e -> {
         unaddressed.increment();
         yield e.isPermanent()

@@ -453,10 +453,30 @@ class CorrectedOrdersIT {
   @Test
   void emailsWaitWhileMorePagesFollowButNotWhileOrderServiceIsUnavailable() {
     respondAfter(BEGINNING, list("'more':true,'nextCursor':'%s',".formatted(FIRST)));
-    respondAfter(FIRST, serviceUnavailable());
+    respondAfter(FIRST, list("'more':true,'nextCursor':'%s',".formatted(FIRST))); // without an end
 
-    assertThat(newInstance().refreshIfStale()).isFalse();
+    assertThatThrownBy(newInstance()::requireCurrent)
+        .isInstanceOf(OrderLookupFailed.MorePages.class);
+    respondAfter(FIRST, serviceUnavailable());
     assertThat(newInstance().refreshIfStale()).isTrue();
+  }
+
+  @Test
+  void callerThatReceivesAPageRequestsTheNextOne() {
+    respondAfter(
+        BEGINNING,
+        list("'orderIds':['%s'],'more':true,'nextCursor':'%s',".formatted(corrected, FIRST)));
+    respondAfter(
+        FIRST, list("'erasedOrderIds':['%s'],'nextCursor':'%s',".formatted(erased, SECOND)));
+
+    await() // on a busy machine, the first page can use up the caller's time
+        .until(
+            () -> {
+              store.run("update corrected_order_state set next_cursor = default");
+              return newInstance().refreshIfStale();
+            });
+
+    assertThat(new CorrectedOrderTable(jdbc).state().nextCursor()).isEqualTo(SECOND);
   }
 
   @Test

@@ -388,8 +388,7 @@ class EmailSenderTest {
   void emailThatCannotBeComposedShowsAnEarlierUnknownOutcome() {
     RenderFailed waiting = mock();
     when(waiting.isPermanent()).thenReturn(true);
-    OrderLookupFailed lookup = mock();
-    when(lookup.isPermanent()).thenReturn(true);
+    var lookup = new OrderLookupFailed("lost", true);
     UnknownAttempts earlier = GivenEmails.unknown("ses", 1, Duration.ofMinutes(1), true);
 
     for (RuntimeException thrown : List.of(waiting, lookup, new UnreadableRecord("expired"))) {
@@ -398,6 +397,15 @@ class EmailSenderTest {
       assertThat(attempt.cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
       assertThat(attempt.detail()).endsWith("may have been accepted");
     }
+  }
+
+  @Test
+  void emailIsTriedASecondLaterWhileTheCorrectedOrdersAreBeingRead() {
+    doThrow(new OrderLookupFailed.MorePages()).when(composer).compose(any(), any());
+
+    Result result = send(accepting);
+
+    assertThat(result).isEqualTo(Retry.notTried(result.email(), Duration.ofSeconds(1)));
   }
 
   @Test
