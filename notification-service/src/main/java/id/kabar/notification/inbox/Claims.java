@@ -127,11 +127,16 @@ public class Claims {
 
   /** The lanes that have a due email. Much cheaper than a claim that finds nothing. */
   public Set<Lane> dueLanes() {
-    return Set.copyOf(
-        statements.query(
-            DUE_LANES,
-            Map.of(),
-            (row, _) -> Lane.of(row.getBoolean("large"), row.getBoolean("bulk"))));
+    return Set.copyOf(statements.query(DUE_LANES, Map.of(), (row, _) -> laneOf(row)));
+  }
+
+  static Lane laneOf(ResultSet row) throws SQLException {
+    return Lane.of(row.getBoolean("large"), row.getBoolean("bulk"));
+  }
+
+  /** The lanes in which this instance's results have made an email due since the previous call. */
+  public List<Lane> takeWokenLanes() {
+    return results.takeWokenLanes();
   }
 
   /**

@@ -15,13 +15,19 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.stereotype.Component;
 
-/** Records the outcomes of claims, many per statement. No outcome undoes a recorded acceptance. */
+/**
+ * Records the outcomes of claims, many per statement. No outcome undoes a recorded acceptance. One
+ * that ends an email makes the next email of its order due.
+ */
 @Component
 public class Results {
 
@@ -33,6 +39,7 @@ public class Results {
       """;
   private static final String MARK_ERASED = "select mark_erased(:events)";
   private static final String RELEASE = SqlFile.read(Results.class, "release.sql");
+  private static final String WAKE_NEXT = SqlFile.read(Results.class, "wake-next.sql");
 
   /** PostgreSQL rejects these; in one server's reply they would fail the whole batch. */
   private static final Pattern UNSTORABLE = Pattern.compile("[\\x00\\p{Cs}]");
@@ -62,6 +69,7 @@ public class Results {
 
   private final QueueStatements statements;
   private final QueueMetrics metrics;
+  private final Set<Lane> woken = ConcurrentHashMap.newKeySet();
 
   Results(QueueStatements statements, QueueMetrics metrics) {
     this.statements = statements;
@@ -70,13 +78,14 @@ public class Results {
 
   /** Removes the emails from the inbox and resolves their dead letters. */
   public void markSent(List<Sent> results) {
-    statements.update(MARK_SENT, parametersOf(results));
+    wake(List.of(MARK_SENT, WAKE_NEXT), parametersOf(results));
     metrics.finished();
   }
 
   /**
    * The same in the commit of a query, whose rows it returns. The results come first, because a
-   * recovery also locks the inbox before the checkpoint.
+   * recovery also locks the inbox before the checkpoint. The next claim or poll finds the emails
+   * that this makes due.
    */
   <T> List<T> markSentAndQuery(
       List<Sent> results, String sql, Map<String, ?> parameters, RowMapper<T> mapper) {
@@ -85,7 +94,7 @@ public class Results {
     }
     Map<String, Object> all = new HashMap<>(parameters);
     all.putAll(parametersOf(results));
-    List<T> rows = statements.query(List.of(MARK_SENT, sql), all, mapper);
+    List<T> rows = statements.query(List.of(MARK_SENT, WAKE_NEXT, sql), all, mapper);
     metrics.finished();
     return rows;
   }
@@ -104,7 +113,20 @@ public class Results {
                         storable(String.join("\n", each.warnings())),
                         each.senderReplaced()))
             .toList();
-    return Map.of("results", Rows.of(rows));
+    return Map.of("results", Rows.of(rows), "orders", ordersOf(results));
+  }
+
+  private static UUID[] ordersOf(List<? extends Result> results) {
+    return results.stream().map(each -> each.email().envelope().orderId()).distinct().toArray(UUID[]::new);
+  }
+
+  private void wake(List<String> sql, Map<String, ?> parameters) {
+    woken.addAll(statements.query(sql, parameters, (row, _) -> Claims.laneOf(row)));
+  }
+
+  /** The lanes in which a result has made an email due since the previous call. */
+  List<Lane> takeWokenLanes() {
+    return Stream.of(Lane.values()).filter(woken::remove).toList();
   }
 
   /**
@@ -138,7 +160,7 @@ public class Results {
   /** Closes the emails of erased customers without sending them. */
   public void markErased(List<Erased> results) {
     UUID[] events = results.stream().map(each -> each.email().eventId()).toArray(UUID[]::new);
-    statements.update(MARK_ERASED, Map.of("events", events));
+    wake(List.of(MARK_ERASED, WAKE_NEXT), Map.of("events", events, "orders", ordersOf(results)));
     metrics.finished();
   }
 
@@ -164,6 +186,7 @@ public class Results {
         results.stream()
             .map(each -> row(each.email(), 0, null, null, false, each.attempt()))
             .toList());
+    wake(List.of(WAKE_NEXT), Map.of("orders", ordersOf(results)));
   }
 
   private void release(List<ReleaseRow> rows) {

@@ -91,6 +91,7 @@ class Claimer implements Turns.Queues {
 
   /** Returns whether any email was claimed. */
   boolean claimDue() {
+    backlog.addAll(claims.takeWokenLanes());
     // The result of a probe may allow the next one.
     List<Lane> afterProbe =
         !backlog.isEmpty()

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An order's emails are claimed in sequence, and none waits forever. */
 @Tag("slow")
@@ -112,6 +113,67 @@ class OrderingIT {
       assertThat(store.claim()).isEmpty();
       store.markSent(claimed);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SENT, true", "SENT_WITH_NEXT_MARK, false", "ERASED, true", "REJECTED, true"})
+  void resultThatEndsAnEmailMakesOnlyTheNextOneDue(String result, boolean wakesLoop) {
+    ClaimedEmail first = givenPostponedBehindReceipt(refundAfter(refund), refund);
+
+    switch (result) {
+      case "SENT" -> store.markSent(first);
+      case "SENT_WITH_NEXT_MARK" ->
+          store.claims.markMayBeSent(
+              List.of(), "smtp", List.of(new Sent(first, "smtp", "message", System.nanoTime())));
+      case "ERASED" -> store.results.markErased(List.of(new Erased(first)));
+      case "REJECTED" -> store.deadLetter(first, Cause.REJECTED);
+      default -> throw new IllegalArgumentException(result);
+    }
+
+    assertThat(dueEmails()).containsExactly(id(refund).toString());
+    assertThat(store.claims.takeWokenLanes()).isEqualTo(wakesLoop ? List.of(Lane.SMALL) : List.of());
+    assertThat(store.claims.takeWokenLanes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "select add_waiting_to_ledger(?)::integer",
+        "update inbox set job_id = 1 where event_id = ? returning 1",
+        "update inbox set reported = true where event_id = ? returning 1"
+      })
+  void resultKeepsTheDueTimeOfABackoffOrAReplay(String change) {
+    ClaimedEmail first = givenPostponedBehindReceipt(refund);
+    store.jdbc.sql(change).param(id(refund)).query(Integer.class).single();
+
+    store.markSent(first);
+
+    assertThat(dueEmails()).isEmpty();
+  }
+
+  @Test
+  void resultDoesNotWaitForTheLockOnTheNextEmail() {
+    ClaimedEmail first = givenPostponedBehindReceipt(refund);
+    try (var other = new GivenStore(DATABASE)) {
+      other.run("begin");
+      other.texts("select event_id from inbox where sequence = 2 for update");
+
+      store.markSent(first);
+    }
+
+    assertThat(store.texts("select state from processed_event")).containsExactly("SENT");
+  }
+
+  private ClaimedEmail givenPostponedBehindReceipt(NewEmail... later) {
+    store.enqueue(receipt);
+    ClaimedEmail first = store.claimOnly(receipt);
+    store.enqueue(later);
+    store.run("update inbox set due_at = now() + interval '1 hour'");
+    return first;
+  }
+
+  private List<String> dueEmails() {
+    return store.texts("select event_id from inbox where due_at <= now()");
   }
 
   @Test

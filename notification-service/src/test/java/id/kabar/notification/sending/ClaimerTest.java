@@ -79,6 +79,15 @@ class ClaimerTest {
   }
 
   @Test
+  void claimsBeforeTheNextPollIfAResultHasMadeAnEmailDue() {
+    when(claims.takeWokenLanes()).thenReturn(List.of(Lane.LARGE));
+
+    claimer.claimDue();
+
+    verify(claims).claim(argThat(request -> request.lane() == Lane.LARGE));
+  }
+
+  @Test
   void idlePollsDoNotLockTheScheduleOfARateLimit() {
     when(rateLimit.isEnabled()).thenReturn(true);
 
