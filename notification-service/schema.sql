@@ -27,7 +27,8 @@
 -- because the planner does not inline a scalar function that has subqueries.
 
 -- The queue: unsent emails with their payloads and due times. While an email is claimed, due_at is the end of its
--- claim. reported means that the email is the replay of a dead letter.
+-- claim. reported means that the email is the replay of a dead letter. expired_claims counts the claims in a row that
+-- ended without a result before its latest one; claim.sql uses it to find an email that crashes the service.
 CREATE TABLE inbox (
     event_id uuid NOT NULL,
     order_id uuid NOT NULL,
@@ -55,7 +56,8 @@ CREATE TABLE inbox (
     file_size bigint,
     message_size bigint,
     branded boolean DEFAULT false NOT NULL,
-    confidential boolean DEFAULT false NOT NULL
+    confidential boolean DEFAULT false NOT NULL,
+    expired_claims integer DEFAULT 0 NOT NULL
 )
 WITH (autovacuum_vacuum_threshold='1000', autovacuum_vacuum_scale_factor='0.1');
 ALTER TABLE inbox ALTER COLUMN arrived ADD GENERATED ALWAYS AS IDENTITY;
@@ -67,6 +69,7 @@ CREATE INDEX inbox_due ON inbox (due_at, large);
 CREATE INDEX inbox_expiring ON inbox (expires_at) WHERE (expires_at IS NOT NULL);
 CREATE INDEX inbox_of_job ON inbox (job_id) WHERE (job_id IS NOT NULL);
 CREATE INDEX inbox_of_order ON inbox (order_id, arrived);
+CREATE INDEX inbox_suspected ON inbox (due_at) WHERE (expired_claims >= 3);
 CREATE TRIGGER fill_inbox_columns BEFORE INSERT OR UPDATE OF payload ON inbox FOR EACH ROW
     EXECUTE FUNCTION fill_inbox_columns();
 CREATE TRIGGER settle_by_outcome AFTER INSERT ON inbox FOR EACH ROW EXECUTE FUNCTION settle_by_outcome();
@@ -1937,3 +1940,29 @@ CREATE TABLE last_backup (
     CONSTRAINT last_backup_only_row_check CHECK (only_row)
 );
 ALTER TABLE last_backup ADD CONSTRAINT last_backup_pkey PRIMARY KEY (only_row);
+
+
+-- === Migrations ======================================================================================================
+
+-- Locks a table exclusively for a migration, while the running instances go on using it. The first lock blocks none of
+-- their statements, and waits long enough for PostgreSQL to cancel an autovacuum. Their statements do queue behind the
+-- request for the second lock, so that request gives up early and starts again.
+CREATE PROCEDURE lock_for_migration(IN target regclass)
+    LANGUAGE plpgsql
+    SET lock_timeout TO '2s'
+    AS $$
+declare
+    mode text;
+begin
+    foreach mode in array array['share update exclusive', 'access exclusive'] loop
+        loop
+            begin
+                execute format('lock table %s in %s mode', target, mode);
+                exit;
+            exception when lock_not_available then
+                perform pg_sleep(0.2);
+            end;
+        end loop;
+        set local lock_timeout = '100ms';
+    end loop;
+end $$;

@@ -59,6 +59,14 @@ public class Claims {
 
   private static final int MAX_STATEMENTS = 5;
 
+  /** After this many claims in a row have expired, the email is set aside. */
+  private static final int MAX_EXPIRIES = 5;
+
+  private static final String SET_ASIDE =
+      "This email may be crashing notification-service: "
+          + MAX_EXPIRIES
+          + " attempts in a row ended without a result. Find the cause in that service's log, such as a lack of memory, and fix it before you replay the email";
+
   /** The driver sends this as {@code -infinity}. */
   private static final OffsetDateTime ANY_TIME = OffsetDateTime.MIN;
 
@@ -77,9 +85,14 @@ public class Claims {
    * A row of the claim statement.
    *
    * @param email null if it was not claimed
+   * @param expiries its claims in a row that have ended without a result
    */
   private record Inspected(
-      @Nullable ClaimedEmail email, String status, boolean replayed, boolean secret) {}
+      @Nullable ClaimedEmail email,
+      String status,
+      boolean replayed,
+      boolean secret,
+      int expiries) {}
 
   private final QueueStatements statements;
   private final Results results;
@@ -121,6 +134,8 @@ public class Claims {
             ordering.maxWait().toString(),
             "maxSmallBytes",
             Downloads.MAX_SMALL_BYTES,
+            "maxExpiries",
+            MAX_EXPIRIES,
             "maxRedrives",
             settings.redrive().allowedAttempts());
   }
@@ -241,7 +256,8 @@ public class Claims {
                         : null,
                     row.getString("status"),
                     row.getBoolean("replayed"),
-                    row.getBoolean("secret"));
+                    row.getBoolean("secret"),
+                    row.getInt("expiries"));
               });
       rows.stream()
           .filter(row -> row.email() != null)
@@ -345,7 +361,6 @@ public class Claims {
     }
   }
 
-  /** A dead letter taken from the topic may carry another event, which would then be sent twice. */
   private List<ClaimedEmail> sendable(List<Inspected> rows) {
     metrics.duplicates(rows.stream().filter(row -> row.status().equals("DUPLICATE")).count());
     List<ClaimedEmail> sendable = new ArrayList<>();
@@ -354,16 +369,25 @@ public class Claims {
       if (email == null) {
         continue;
       }
-      if (row.replayed()
-          && !email.eventId().equals(StoredEvent.of(email.envelope().data()).uuid("eventId"))) {
+      if (row.expiries() >= MAX_EXPIRIES) { // first, because even parsing it may be the cause
+        deadLetter(Failed.withoutCall(email, Cause.UNEXPECTED, null, SET_ASIDE));
+      } else if (row.replayed() && carriesAnotherEvent(email)) {
         String detail = "the payload is not the event that the dead letter names";
-        log.warn("Dead-lettered event {}: {}", email.eventId(), detail);
-        results.deadLetter(
-            List.of(new Failed(email, new FailedAttempt(Cause.POISON, detail, null, null, false))));
+        deadLetter(new Failed(email, new FailedAttempt(Cause.POISON, detail, null, null, false)));
       } else {
         sendable.add(email);
       }
     }
     return sendable;
+  }
+
+  /** A dead letter taken from the topic may carry another event, which would then be sent twice. */
+  private static boolean carriesAnotherEvent(ClaimedEmail email) {
+    return !email.eventId().equals(StoredEvent.of(email.envelope().data()).uuid("eventId"));
+  }
+
+  private void deadLetter(Failed result) {
+    log.warn("Dead-lettered event {}: {}", result.email().eventId(), result.attempt().detail());
+    results.deadLetter(List.of(result));
   }
 }

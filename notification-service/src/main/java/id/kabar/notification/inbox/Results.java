@@ -117,7 +117,10 @@ public class Results {
   }
 
   private static UUID[] ordersOf(List<? extends Result> results) {
-    return results.stream().map(each -> each.email().envelope().orderId()).distinct().toArray(UUID[]::new);
+    return results.stream()
+        .map(each -> each.email().envelope().orderId())
+        .distinct()
+        .toArray(UUID[]::new);
   }
 
   private void wake(List<String> sql, Map<String, ?> parameters) {

@@ -191,8 +191,8 @@ public class CorrectedOrders {
   }
 
   /**
-   * Refreshes the list, unless that was just done. The caller that receives a page also requests the
-   * next ones, for a limited time. Call it outside a transaction.
+   * Refreshes the list, unless that was just done. The caller that receives a page also requests
+   * the next ones, for a limited time. Call it outside a transaction.
    *
    * @return false if more pages follow, or if order-service has not returned its last page since a
    *     refusal, or since a restore that may have removed entries

@@ -50,7 +50,8 @@ class OrderServiceDiagnostic implements Diagnostic {
     } catch (DataAccessException e) {
       log.debug("Failed to refresh the corrected orders; the database has its own check", e);
     }
-    return List.of(corrected.refusal().map(OrderServiceDiagnostic::emailsWait).orElseGet(this::readOrders));
+    return List.of(
+        corrected.refusal().map(OrderServiceDiagnostic::emailsWait).orElseGet(this::readOrders));
   }
 
   private static Finding emailsWait(String refusal) {
@@ -63,12 +64,12 @@ class OrderServiceDiagnostic implements Diagnostic {
     try {
       orders.list(JsonNode.class, TIMEOUT, "/orders?limit=1");
       return orders.isForbidden(TIMEOUT, "/emails/" + new UUID(0, 0) + "/secret")
-              ? withoutSecrets()
-              : Finding.ok("order-service accepts this service's requests.");
+          ? withoutSecrets()
+          : Finding.ok("order-service accepts this service's requests.");
     } catch (OrderServiceException e) {
       return Finding.error(
-              "Cannot read orders: " + e.getMessage() + ".",
-              "Start order-service or correct notification.orders.*; see docs/guides/authentication.md.");
+          "Cannot read orders: " + e.getMessage() + ".",
+          "Start order-service or correct notification.orders.*; see docs/guides/authentication.md.");
     }
   }
 

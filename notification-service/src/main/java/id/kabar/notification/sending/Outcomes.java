@@ -5,6 +5,7 @@ import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Erased;
+import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
@@ -16,7 +17,6 @@ import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.conversion.NotConvertible;
 import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.sending.failure.Failure;
-import id.kabar.notification.sending.failure.RepeatPolicy;
 import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.SendingState;
@@ -146,9 +146,7 @@ class Outcomes {
       }
       case UnreadableRecord e ->
           new Outcome(
-              "unreadable",
-              RepeatPolicy.deadLetterWithoutCall(email, Cause.POISON, null, e.reason()),
-              false);
+              "unreadable", Failed.withoutCall(email, Cause.POISON, null, e.reason()), false);
       case RenderFailed e when e.isPermanent() ->
           deadLetter("unexpected", email, e.reason(), message);
       case RenderFailed e ->
@@ -197,7 +195,6 @@ class Outcomes {
 
   private static Outcome deadLetter(
       String tag, ClaimedEmail email, @Nullable FailureReason reason, String detail) {
-    return new Outcome(
-        tag, RepeatPolicy.deadLetterWithoutCall(email, Cause.UNEXPECTED, reason, detail), false);
+    return new Outcome(tag, Failed.withoutCall(email, Cause.UNEXPECTED, reason, detail), false);
   }
 }

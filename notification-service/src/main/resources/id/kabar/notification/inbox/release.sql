@@ -55,6 +55,14 @@ with result as materialized (
                         then 'BULK' else priority
                    end
     where event_id = any(array(select event_id from released where delay is not null))
+), survived as (
+    -- A result that comes after a takeover is dropped, but it shows that its email has not crashed the service.
+    update inbox
+    set expired_claims = 0
+    where event_id = any(array(
+        select event_id from inbox
+        where event_id = any(array(select event_id from result except select event_id from released)) and expired_claims > 0
+        for update skip locked))
 )
 select cause
 from released

@@ -7,16 +7,12 @@ where event_id = any(array(
     select locked.event_id
     from unnest(cast(:orders as uuid[])) finished (order_id)
     cross join lateral (
-        select event_id
+        select event_id, job_id is not null or reported as is_replay
         from inbox
         where order_id = finished.order_id and copy_of is null
         order by coalesce(sequence, 1), arrived
         limit 1) first
-    cross join lateral (
-        select event_id
-        from inbox i
-        where event_id = first.event_id and job_id is null and not reported
-          and not exists (select from processed_event where event_id = i.event_id offset 0)
-        offset 0
-        for update skip locked) locked))
+    cross join lateral (select event_id from inbox where event_id = first.event_id offset 0 for update skip locked) locked
+    where not is_replay
+      and not exists (select from processed_event where event_id = first.event_id offset 0)))
 returning large, priority = 'BULK' as bulk

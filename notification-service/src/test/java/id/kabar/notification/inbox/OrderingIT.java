@@ -131,7 +131,8 @@ class OrderingIT {
     }
 
     assertThat(dueEmails()).containsExactly(id(refund).toString());
-    assertThat(store.claims.takeWokenLanes()).isEqualTo(wakesLoop ? List.of(Lane.SMALL) : List.of());
+    assertThat(store.claims.takeWokenLanes())
+        .isEqualTo(wakesLoop ? List.of(Lane.SMALL) : List.of());
     assertThat(store.claims.takeWokenLanes()).isEmpty();
   }
 

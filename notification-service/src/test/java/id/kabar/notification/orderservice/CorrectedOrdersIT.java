@@ -147,7 +147,8 @@ class CorrectedOrdersIT {
   void instanceWithoutAKeyWaitsAlthoughAnotherReceivesTheList(@TempDir Path folder)
       throws IOException {
     for (Path key : List.of(folder.resolve("missing"), Files.createFile(folder.resolve("empty")))) {
-      var client = GivenClient.with(Map.of("orders.url", url(), "orders.token-file", key.toString()));
+      var client =
+          GivenClient.with(Map.of("orders.url", url(), "orders.token-file", key.toString()));
       var withoutKey = new CorrectedOrders(client, jdbc);
       withoutKey.refresh();
 

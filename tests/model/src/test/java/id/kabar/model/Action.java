@@ -123,6 +123,11 @@ enum Action {
    * one.
    */
   SEND_AND_CRASH(Theme.FAILURES, 2),
+  /**
+   * A new email kills every instance that renders it, until Kabar sets it aside. With the target 1
+   * it does so during its call, and with the target 2 there are two such emails.
+   */
+  KILL_SENDER(Theme.FAILURES, 1),
   CRASH(Theme.FAILURES, 2),
   FORCE_REPLAY(Theme.FAILURES, 2),
   DISCARD(Theme.FAILURES, 1),

@@ -29,6 +29,8 @@ final class Faults {
   enum Fault {
     /** The response was lost, or the instance was killed while it had claimed the email. */
     CALL_INTERRUPTED,
+    /** The email itself has killed an instance. */
+    KILLED_SENDER,
     /** By the provider. */
     REJECTED,
     /** The mail server refused it in the same words as the emails of two other recipients. */
@@ -59,6 +61,7 @@ final class Faults {
   private final World world;
   private final Shop shop;
   private final Map<EmailName, Map<Fault, Period>> faults = new HashMap<>();
+  private final Map<EmailName, Integer> crashes = new HashMap<>();
 
   Faults(World world, Shop shop) {
     this.world = world;
@@ -74,6 +77,16 @@ final class Faults {
 
   void note(Report report, Fault fault) {
     report.possibleEmails().forEach(email -> note(email, fault));
+  }
+
+  /** An instance was killed while it had claimed the email, which was not the cause. */
+  void noteCrash(EmailName email) {
+    crashes.merge(email, 1, Integer::sum);
+  }
+
+  /** Limit: Kabar cannot tell five unrelated crashes from an email that causes them. */
+  boolean justifySettingAside(EmailName email) {
+    return of(email).contains(Fault.KILLED_SENDER) || crashes.getOrDefault(email, 0) >= 5;
   }
 
   /** Runs a step, and notes the faults that hold before or after it. */

@@ -41,6 +41,8 @@ enum Guarantee {
   NOTHING_WITHHELD_WITHOUT_FAULT,
   SENDS_WITHOUT_ORDER_SERVICE,
   NOTHING_WAITS_FOREVER,
+  /** An email kills at most five instances, and the others of its batch are sent. */
+  CRASHES_END,
   MISSING_EMAIL_IS_NAMED,
   BALANCE_IS_COMPLETE,
   VIEWS_AGREE,

@@ -81,7 +81,9 @@ final class Ledger {
     for (DeadLetter each : open) {
       EmailName email = nameOf(each.eventId());
       Guarantee.NOTHING_WITHHELD_WITHOUT_FAULT.require(
-          faults.justify(email, each.code(), each.reason(), each.lastFailedAt()),
+          each.detail().contains("may be crashing") // Limit: it has no reason of its own
+              ? faults.justifySettingAside(email)
+              : faults.justify(email, each.code(), each.reason(), each.lastFailedAt()),
           () ->
               "%s has met %s, but is %s: %s"
                   .formatted(email, faults.of(email), each.code(), each.detail()));

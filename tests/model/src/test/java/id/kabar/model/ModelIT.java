@@ -39,7 +39,7 @@ class ModelIT {
 
   /** These repeat a call under its idempotency key, let keys expire, or have a private subject. */
   private static final Pattern KEYS =
-      Pattern.compile("SEND_AND_(LOSE_RESPONSE|CRASH)|LOSE_RESEND|WAIT_A_DAY|_PRIVATE");
+      Pattern.compile("SEND_AND_(LOSE_RESPONSE|CRASH)|KILL_SENDER|LOSE_RESEND|WAIT_A_DAY|_PRIVATE");
 
   private static final boolean PROOF = Boolean.getBoolean("kabar.prove");
 

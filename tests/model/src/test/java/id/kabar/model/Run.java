@@ -5,6 +5,8 @@ import id.kabar.model.Report.State;
 import id.kabar.model.SimulatedProvider.Response;
 import id.kabar.notification.provider.ReportKind;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -322,6 +324,7 @@ final class Run {
       case SHIP_UNDER_USED_NUMBER ->
           pick(step, each -> each.disputed && each.isCorrectable())
               .ifPresent(entrances::shipUnderNumberOf);
+      case KILL_SENDER -> killSender(step);
       case CRASH -> sender.restart();
       case STOP_ORDER_SERVICE -> stopOrderService();
       case SEND_WITHOUT_ORDER_SERVICE -> sendWithoutOrderService();
@@ -533,6 +536,35 @@ final class Run {
     Guarantee.SENDS_WITHOUT_ORDER_SERVICE.require(
         !world.provider.accepted(receipt).isEmpty(), receipt::toString);
     apply(Action.START_SERVICES);
+  }
+
+  /** Each restart outlasts every claim and postponement, so chance separates no batch. */
+  private void killSender(Step step) {
+    Sequences.parse("START_SERVICES VERIFY RESUME").forEach(this::apply);
+    List<EmailName> batch = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      apply(Action.QUEUE);
+      batch.add(shop.reports().getLast().email);
+    }
+    List<EmailName> killers = batch.subList(0, step.target() == 2 ? 2 : 1);
+    List<EmailName> kills = new ArrayList<>();
+    for (int round = 0;
+        round < 2 * MAX_ROUNDS
+            && guarantees.ledger.waiting().stream()
+                .map(guarantees.ledger::nameOf)
+                .anyMatch(batch::contains);
+        round++) {
+      guarantees.faults.during(
+          () -> kills.addAll(sender.sendOrBeKilledBy(killers, step.target() == 1)));
+      sender.pass(Duration.ofMinutes(31));
+    }
+    for (EmailName email : batch) {
+      Guarantee.CRASHES_END.require(
+          killers.contains(email)
+              ? Collections.frequency(kills, email) <= 5
+              : !world.provider.accepted(email).isEmpty(),
+          () -> email + " after the kills by " + kills);
+    }
   }
 
   private void sendWithoutCredentials(Step step) {

@@ -1,5 +1,7 @@
 package id.kabar.model;
 
+import static java.util.Comparator.comparing;
+
 import id.kabar.model.Faults.Fault;
 import id.kabar.model.RestorableDatabase.Backup;
 import id.kabar.model.SimulatedProvider.Response;
@@ -170,13 +172,42 @@ final class Sender {
 
   /** Limit: after a crash, Kabar cannot tell which of its claimed emails it had begun to send. */
   void restart() {
-    claimed.forEach(
-        each ->
-            guarantees.faults.note(
-                guarantees.ledger.nameOf(each.eventId()), Fault.CALL_INTERRUPTED));
+    for (ClaimedEmail email : claimed) {
+      guarantees.faults.note(nameOf(email), Fault.CALL_INTERRUPTED);
+      guarantees.faults.noteCrash(nameOf(email));
+    }
     claimed.clear();
     world.notificationService.crash();
     reconciliation.start();
+  }
+
+  /**
+   * Sends what is due, unless the batch has one of the emails that kill the instance.
+   *
+   * @param duringCall whether they do so after the handover, and not while they are rendered
+   * @return those that were in the batch
+   */
+  List<EmailName> sendOrBeKilledBy(List<EmailName> killers, boolean duringCall) {
+    claim();
+    List<EmailName> inBatch = claimed.stream().map(this::nameOf).filter(killers::contains).toList();
+    inBatch.forEach(email -> guarantees.faults.note(email, Fault.KILLED_SENDER));
+    if (inBatch.isEmpty()) {
+      finishClaims();
+    } else if (duringCall) {
+      claimed.sort(comparing(email -> !killers.contains(nameOf(email))));
+      crashDuringCall();
+    } else {
+      if (!sending.hasIdempotencyKeys()) { // no claim has a mark, so none may end in doubt
+        claimed.forEach(email -> guarantees.faults.noteCrash(nameOf(email)));
+        claimed.clear();
+      }
+      restart();
+    }
+    return inBatch;
+  }
+
+  private EmailName nameOf(ClaimedEmail email) {
+    return guarantees.ledger.nameOf(email.eventId());
   }
 
   /** On a new server, the first poll only starts a grace period. */

@@ -69,19 +69,6 @@ public class RepeatPolicy {
     return Optional.of(deadLetter(email, unknown, earlier, obstacle));
   }
 
-  /** Gives up on an email before a call. An earlier unknown outcome replaces the given cause. */
-  public static Failed deadLetterWithoutCall(
-      ClaimedEmail email, Cause cause, @Nullable FailureReason reason, String detail) {
-    UnknownAttempts unknown = email.unknown();
-    if (unknown == null) {
-      return new Failed(email, new FailedAttempt(cause, detail, null, null, false, reason));
-    }
-    String doubt =
-        ". An earlier attempt, at or after " + unknown.since() + ", may have been accepted";
-    return new Failed(
-        email, new FailedAttempt(Cause.OUTCOME_UNKNOWN, detail + doubt, null, null, false, reason));
-  }
-
   /** Decides after a call that has just ended with an unknown outcome. */
   Repeat afterUnknownOutcome(ClaimedEmail email, SelectedProvider provider) {
     if (provider.supportsIdempotencyKeys()) {
