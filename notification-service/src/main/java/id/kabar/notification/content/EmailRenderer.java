@@ -6,6 +6,7 @@ import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.NumberOrder;
+import id.kabar.notification.content.templates.RenderLimitExceeded;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
@@ -14,6 +15,7 @@ import id.kabar.notification.store.FailureReason;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -34,6 +36,9 @@ class EmailRenderer {
   private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\R\\s*");
 
   private final Templates templates;
+
+  /** Each rendering may take tens of megabytes, so their number must not grow with the cores. */
+  private final Semaphore renderings = new Semaphore(2);
 
   EmailRenderer(Templates templates) {
     this.templates = templates;
@@ -67,17 +72,23 @@ class EmailRenderer {
     context.put(DerivedBodies.FORMER, form.formerBodies());
     Object given = context.getOrDefault("data", "");
     context.put("data", ExpectedData.of(given, template));
+    renderings.acquireUninterruptibly();
     try {
       return render(kind, event, selection, context);
     } catch (ExpectedData.NotAList e) {
       throw RenderFailed.permanently(FailureReason.TEMPLATE_FAILED, String.valueOf(e.getMessage()));
     } catch (RenderFailed e) {
+      if (e.getCause() instanceof RenderLimitExceeded) {
+        throw e; // without the example's types, a list could be skipped unnoticed
+      }
       // The example's types must not cost an email that renders without them.
       context.put("data", given);
       Email email = render(kind, event, selection, context);
       RenderWarnings.add(
           "the types in example.json were not applied to the data: " + e.getMessage());
       return email;
+    } finally {
+      renderings.release();
     }
   }
 
@@ -169,6 +180,12 @@ class EmailRenderer {
               + " failed: "
               + e.getMessage()
               + ". A request with corrected data needs a new key");
+    } catch (RenderLimitExceeded e) {
+      var failed =
+          RenderFailed.permanently(
+              FailureReason.TEMPLATE_FAILED, "Template " + file + " failed: " + e.getMessage());
+      failed.initCause(e);
+      throw failed;
     } catch (MustacheException e) {
       if (e.getCause() instanceof ExpectedData.NotAList cause) {
         throw cause;

@@ -5,7 +5,6 @@ import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import id.kabar.notification.provider.RenderWarnings;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.Writer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +36,8 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
 
   private static final Pattern REST_OF_SENTENCE =
       Pattern.compile("(?!:\\d)[,;:!?.()\\[\\]\\d]*" + ADJOINING.pattern());
+
+  private static final int CHARACTERS_PER_STEP = 128;
 
   enum Output {
     TEXT,
@@ -92,7 +93,7 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
   @Override
   public void execute(Template.Fragment fragment, Writer out) throws IOException {
     String value = fragment.execute();
-    CharSequence before = ((StringWriter) out).getBuffer(); // all templates render to strings
+    CharSequence before = Rendering.writtenTo(out);
     if (value.isBlank() && field.ofData()) {
       RenderWarnings.add(field.name() + " is missing or empty");
     }
@@ -105,6 +106,12 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
     out.write(attribute == null ? inText(before, value) : inAttribute(attribute, before, value));
   }
 
+  /** In output without spaces, each value reads all of the text before it again. */
+  private static String counted(String word) {
+    Rendering.count(word.length() / CHARACTERS_PER_STEP);
+    return word;
+  }
+
   private String inAttribute(String attribute, CharSequence before, String value) {
     if (raw) {
       return value + place.joint();
@@ -112,8 +119,8 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
     boolean quoted = attribute.startsWith("\"") || attribute.startsWith("'");
     String link =
         quoted
-            ? after(attribute.substring(0, 1), before).strip()
-            : lastWord(before).replaceFirst("^\\w*=", "");
+            ? counted(after(attribute.substring(0, 1), before)).strip()
+            : counted(lastWord(before)).replaceFirst("^\\w*=", "");
     if (!link.isEmpty() || attribute.contains(VALUE)) {
       return linkInHtml(withJoint(link, continuation(link, value)));
     }
@@ -127,7 +134,7 @@ record Slot(Field field, boolean raw, Output output, Place place) implements Mus
   }
 
   private String inText(CharSequence before, String value) {
-    String word = lastWord(before);
+    String word = counted(lastWord(before));
     String link = word.contains("//") ? Links.atEndOf(TextInLayout.visible(word)) : "";
     if (link.isEmpty()) {
       return outsideLink(value);

@@ -52,24 +52,23 @@ final class TemplateCompiler {
       KindFiles files, Map<String, Object> variables, @Nullable ObjectNode example) {
     Map<String, String> labels = sentences.terms();
     Map<String, Object> context = EmailTemplate.context(variables, language, labels);
-    Template subject = compilePart(files.subject(), TEXT, context);
+    EmailTemplate.Part subject = compilePart(files.subject(), TEXT, context);
     EmailTemplate.Part text;
     EmailTemplate.Part html;
     if (files.text() == null) {
-      Template body = compilePart(requireNonNull(files.html()), HTML, context);
-      text = new TextFromHtml(subject, body);
-      html = body::execute;
+      html = compilePart(requireNonNull(files.html()), HTML, context);
+      text = new TextFromHtml(subject, html);
     } else {
-      text = compilePart(files.text(), TEXT, context)::execute;
+      text = compilePart(files.text(), TEXT, context);
       html =
           files.html() == null
               ? inLayout(subject, files.text(), context)::execute
-              : compilePart(files.html(), HTML, context)::execute;
+              : compilePart(files.html(), HTML, context);
     }
     List<String> required =
         files.required() == null ? List.of() : required(files.required(), context);
     return new EmailTemplate(
-        language, labels, subject::execute, text, html, example, required, List.copyOf(warnings));
+        language, labels, subject, text, html, example, required, List.copyOf(warnings));
   }
 
   /** A mistake in this file must not dead-letter every email of the kind. */
@@ -94,7 +93,8 @@ final class TemplateCompiler {
     return List.copyOf(fields);
   }
 
-  private TextInLayout inLayout(Template subject, TemplateFile text, Map<String, Object> example) {
+  private TextInLayout inLayout(
+      EmailTemplate.Part subject, TemplateFile text, Map<String, Object> example) {
     Set<String> blocks = validate(text.withText("{{<layout}}{{/layout}}"), HTML, example);
     if (!blocks.contains("message") && !blocks.contains("content")) {
       throw new InvalidTemplate(
@@ -112,24 +112,29 @@ final class TemplateCompiler {
                             : withMarkedLinks(partial(name, TEXT).orElseThrow(), example)))
             .compile(withMarkedLinks(text, example));
     return new TextInLayout(
-        subject, body, compiler(HTML, example).compile(TextInLayout.source(blocks)));
+        subject,
+        Rendering.text(body),
+        Rendering.html(compiler(HTML, example).compile(TextInLayout.source(blocks))));
   }
 
   private String withMarkedLinks(TemplateFile file, Map<String, Object> example) {
     return slots.insertInto(withFormats(file, example), Slot.Output.TEXT_IN_LAYOUT);
   }
 
-  private Template compilePart(TemplateFile file, String extension, Map<String, Object> example) {
+  private EmailTemplate.Part compilePart(
+      TemplateFile file, String extension, Map<String, Object> example) {
     validate(file, extension, example);
     try {
       Template template =
           compiler(extension, example).compile(withSlots(withFormats(file, example), extension));
+      EmailTemplate.Part part =
+          extension.equals(HTML) ? Rendering.html(template) : Rendering.text(template);
       // A reload can happen while an email is rendered, which must not get the example's warnings.
-      boolean blank = new RenderWarnings().during(() -> template.execute(example)).isBlank();
+      boolean blank = new RenderWarnings().during(() -> part.execute(example)).isBlank();
       if (blank && Tag.scan(file).stream().noneMatch(tag -> tag.type() == Tag.VARIABLE)) {
         throw file.invalidAt("", 0, "the template is empty");
       }
-      return template;
+      return part;
     } catch (MustacheException e) {
       throw new InvalidTemplate(file.location() + ": " + e.getMessage());
     }

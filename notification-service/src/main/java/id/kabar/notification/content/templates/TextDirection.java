@@ -28,7 +28,9 @@ final class TextDirection {
     context.put("alignEnd", rightToLeft ? "left" : "right");
     context.put(
         "withDirection",
-        (Mustache.Lambda) (fragment, out) -> out.write(isolate(fragment.execute(), rightToLeft)));
+        (Mustache.Lambda)
+            (fragment, out) ->
+                out.write(isolate(Rendering.capture(fragment::execute), rightToLeft)));
   }
 
   /**

@@ -1,10 +1,10 @@
 package id.kabar.notification.content.templates;
 
-import com.samskivert.mustache.Template;
 import java.util.Map;
 
 /** The text part of a kind without {@code body.txt}: the visible text and the links of its HTML. */
-record TextFromHtml(Template subject, Template html) implements EmailTemplate.Part {
+record TextFromHtml(EmailTemplate.Part subject, EmailTemplate.Part html)
+    implements EmailTemplate.Part {
 
   @Override
   public String execute(Map<String, Object> context) {

@@ -1,6 +1,5 @@
 package id.kabar.notification.content.templates;
 
-import com.samskivert.mustache.Template;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +13,8 @@ import org.springframework.web.util.HtmlUtils;
  * @param text {@code body.txt} without the footer, which the layout has, escaped by {@link
  *     #withoutLinks}
  */
-record TextInLayout(Template subject, Template text, Template layout) {
+record TextInLayout(
+    EmailTemplate.Part subject, EmailTemplate.Part text, EmailTemplate.Part layout) {
 
   static final String SUBJECT = "-subject";
   static final String TEXT = "-text";

@@ -25,6 +25,7 @@ final class Values extends BasicCollector implements Mustache.Formatter {
 
   @Override
   public @Nullable Iterator<?> toIterator(Object value) {
+    Rendering.count(value instanceof Collection<?> list ? 1 + list.size() : 1);
     if (value instanceof Doubtful(boolean condition, String warning)) {
       RenderWarnings.add(warning);
       return (condition ? List.of(true) : List.of()).iterator();
