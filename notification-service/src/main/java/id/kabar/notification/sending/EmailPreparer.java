@@ -2,6 +2,7 @@ package id.kabar.notification.sending;
 
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.templates.DerivedBodies;
+import id.kabar.notification.event.Content;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.orderservice.attachment.Download;
@@ -32,18 +33,21 @@ class EmailPreparer {
   private final Downloads downloads;
   private final ProviderCalls calls;
   private final Outcomes outcomes;
+  private final LargeEmailLimits limits;
 
   EmailPreparer(
       EmailComposer composer,
       Drafts drafts,
       Downloads downloads,
       ProviderCalls calls,
-      Outcomes outcomes) {
+      Outcomes outcomes,
+      LargeEmailLimits limits) {
     this.composer = composer;
     this.drafts = drafts;
     this.downloads = downloads;
     this.calls = calls;
     this.outcomes = outcomes;
+    this.limits = limits;
   }
 
   Preparation prepare(ClaimedEmail email, Route route, @Nullable Draft draft) {
@@ -55,6 +59,9 @@ class EmailPreparer {
         return new Ended(Outcomes.erased(email));
       }
       return switch (content.get()) {
+        case Email fields
+            when event.content() instanceof Content.Template && !limits.admit(email, fields) ->
+            new Ended(Outcomes.notCalled(email));
         case Email fields -> attach(email, event, fields, route);
         case RawEmail mime when route.provider().supportsRawEmails() -> ready(email, event, mime);
         case RawEmail mime ->

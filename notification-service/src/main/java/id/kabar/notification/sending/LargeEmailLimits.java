@@ -3,12 +3,16 @@ package id.kabar.notification.sending;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.orderservice.attachment.Downloads;
+import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.springframework.stereotype.Component;
 
 /**
@@ -25,6 +29,9 @@ class LargeEmailLimits {
 
   /** The sizes of the claimed emails of all lanes that have attachments. */
   private final List<Long> sizes = new ArrayList<>();
+
+  /** The characters that templates have rendered for the emails in flight, if they are many. */
+  private final Map<UUID, Long> rendered = new HashMap<>();
 
   private int largeEmails;
   private long largeBytes;
@@ -74,7 +81,25 @@ class LargeEmailLimits {
     }
   }
 
+  /**
+   * Returns whether a rendered email may stay in memory for its call. Its size was unknown when it
+   * was claimed, so it may be in any lane.
+   */
+  boolean admit(ClaimedEmail email, Email content) {
+    long size = (long) content.text().length() + content.html().length();
+    return size <= Downloads.MAX_SMALL_BYTES || admitLarge(email.eventId(), size);
+  }
+
+  private synchronized boolean admitLarge(UUID event, long size) {
+    if (rendered.values().stream().mapToLong(Long::longValue).sum() >= MAX_LARGE_BYTES) {
+      return false;
+    }
+    rendered.put(event, size);
+    return true;
+  }
+
   synchronized void onFinished(ClaimedEmail email) {
+    rendered.remove(email.eventId());
     if (email.attachmentBytes() != null) {
       sizes.remove(email.attachmentBytes());
     }
@@ -85,6 +110,6 @@ class LargeEmailLimits {
   }
 
   private static long bytes(ClaimedEmail email) {
-    return Objects.requireNonNullElse(email.attachmentBytes(), 0L);
+    return Objects.requireNonNullElse(email.attachmentBytes(), 0L) + email.envelope().data().length;
   }
 }

@@ -32,7 +32,7 @@ with due as materialized (
                     then 'WAITS_FOR_OTHER_CLAIM'
                 when i.expires_at <= now()
                     then 'EXPIRED'
-                when not i.large and size.bytes > :maxSmallBytes
+                when not i.large and greatest(size.bytes, octet_length(i.payload)) > :maxSmallBytes
                     then 'TOO_LARGE_FOR_LANE'
                 when :mode = 'FALLBACK'
                      and needs_primary_provider(cast(:fallback as json), coalesce(i.file_size, i.fixed_size) is not null,

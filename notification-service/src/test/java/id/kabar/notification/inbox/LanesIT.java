@@ -76,6 +76,16 @@ class LanesIT {
   }
 
   @Test
+  void largeEventIsALargeEmail() {
+    enqueue("{\"items\":\"" + "x".repeat(204_800) + "\"}", receipt());
+
+    assertThat(claim(Lane.SMALL, Map.of())).isEmpty();
+    assertThat(claim(Lane.LARGE, Map.of()))
+        .singleElement()
+        .returns(null, ClaimedEmail::attachmentBytes);
+  }
+
+  @Test
   void smallEmailPassesABacklogOfLargeOnesWhichStayUnclaimed() {
     enqueue(LARGE_FILE, Stream.generate(GivenStore::receipt).limit(600).toArray(NewEmail[]::new));
     NewEmail small = receipt();

@@ -502,7 +502,9 @@ class EmailSenderTest {
             RetryRegistry.of(retry.build()),
             providers);
     providerCalls.setEnabled(true);
-    var preparer = new EmailPreparer(composer, drafts, downloads, providerCalls, outcomes);
+    var preparer =
+        new EmailPreparer(
+            composer, drafts, downloads, providerCalls, outcomes, new LargeEmailLimits());
     return new EmailSender(
         GivenPolicies.repeats(),
         preparer,

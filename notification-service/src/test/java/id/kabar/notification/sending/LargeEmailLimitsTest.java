@@ -10,6 +10,7 @@ import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,21 @@ class LargeEmailLimitsTest {
 
     limits.onFinished(email);
     assertThat(limits.room(LARGE, permits)).isOne();
+  }
+
+  @Test
+  void largeRenderedEmailWaitsWhileOthersFillTheMemory() {
+    Email small = new Email("a@example.com", "b@example.com", "s", "t", "h");
+    Email large = new Email("a@example.com", "b@example.com", "s", "t", "h".repeat(7_000_000));
+    ClaimedEmail first = GivenEmails.withFile(SMALL, 0, null);
+    ClaimedEmail third = GivenEmails.withFile(SMALL, 0, null);
+
+    assertThat(limits.admit(first, large)).isTrue();
+    assertThat(limits.admit(GivenEmails.withFile(SMALL, 0, null), large)).isTrue();
+    assertThat(limits.admit(third, large)).isFalse();
+    assertThat(limits.admit(third, small)).isTrue();
+    limits.onFinished(first);
+    assertThat(limits.admit(third, large)).isTrue();
   }
 
   /** Other instances take over a claim that is longer than {@code claim_is_live} allows. */
