@@ -1,6 +1,7 @@
 package id.kabar.notification.deadletter;
 
 import id.kabar.notification.event.Origin;
+import id.kabar.notification.event.OversizedRecords;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
 import java.util.UUID;
@@ -28,6 +29,11 @@ record NewDeadLetter(
     byte @Nullable [] recordKey,
     byte @Nullable [] payload,
     String headers) {
+
+  NewDeadLetter {
+    recordKey = OversizedRecords.key(recordKey);
+    payload = OversizedRecords.value(payload);
+  }
 
   /** Identifies a record. The time is included because a recreated topic reuses offsets. */
   static String referenceOf(Origin origin) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class EventJson {
 
   /** Kafka's default limit for a record; order-service accepts no order that comes near it. */
-  private static final int MAX_BYTES = 1_048_576;
+  public static final int MAX_BYTES = 1_048_576;
 
   private static final int MAX_DEPTH = 32;
 
@@ -37,7 +37,12 @@ public final class EventJson {
       throw new UnreadableRecord("the value is empty");
     }
     if (value.length > MAX_BYTES) {
-      throw new UnreadableRecord("the value has more than " + MAX_BYTES + " bytes");
+      throw new UnreadableRecord(
+          "the value has more than "
+              + MAX_BYTES
+              + " bytes; only its first "
+              + OversizedRecords.KEPT_BYTES
+              + " are kept");
     }
     try {
       if (JSON.readTree(value) instanceof ObjectNode event) {

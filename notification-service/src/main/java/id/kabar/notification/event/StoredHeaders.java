@@ -25,6 +25,8 @@ public final class StoredHeaders {
   /** Replaces {@link #TYPE} on the shop's copy, in the format of 0.2.0 and later. */
   public static final String COPY_TYPE = "kabar-copy-type";
 
+  private static final int ROOM_FOR_TYPE = 1024;
+
   private StoredHeaders() {}
 
   /** Returns the event type of a queued or dead-lettered email; empty if it has none. */
@@ -33,12 +35,17 @@ public final class StoredHeaders {
     return type != null ? type : Objects.requireNonNullElse(text(headers, COPY_TYPE), "");
   }
 
-  /** Returns the headers that are wanted, as JSON. */
+  /** Returns the headers that are wanted, as JSON, without those for which there is no room. */
   public static String write(Headers headers, Predicate<String> wanted) {
     List<List<String>> stored = new ArrayList<>();
+    int room = OversizedRecords.KEPT_BYTES;
     for (Header header : headers) {
-      if (wanted.test(header.key())) {
-        byte[] value = header.value() == null ? new byte[0] : header.value();
+      byte[] value = header.value() == null ? new byte[0] : header.value();
+      int size = 1 + header.key().length() + value.length;
+      // No email can be rendered without its type, so other headers do not displace it.
+      boolean isType = header.key().equals(TYPE) || header.key().equals(COPY_TYPE);
+      if (wanted.test(header.key()) && size <= room + (isType ? ROOM_FOR_TYPE : 0)) {
+        room -= size;
         stored.add(List.of(header.key(), Base64.getEncoder().encodeToString(value)));
       }
     }

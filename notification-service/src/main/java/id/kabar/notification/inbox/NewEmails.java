@@ -7,6 +7,7 @@ import id.kabar.notification.event.KnownKinds;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.event.OrderPosition;
 import id.kabar.notification.event.Origin;
+import id.kabar.notification.event.OversizedRecords;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.event.UnreadableRecord;
@@ -74,7 +75,12 @@ public class NewEmails {
         Envelope event = afterErasures(it.event(), it.fields(), listing);
         emails.addAll(
             withCopies(
-                email(event, it.fields(), record.key(), record.headers(), Origin.of(record))));
+                email(
+                    event,
+                    it.fields(),
+                    OversizedRecords.key(record.key()),
+                    record.headers(),
+                    Origin.of(record))));
       } catch (UnreadableRecord e) {
         unreadable.accept(record, e);
       }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.event.DeadLetterHeaders;
 import id.kabar.notification.event.Origin;
+import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.store.Cause;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
@@ -106,6 +108,27 @@ class DeadLetterListenerTest {
     assertThat(deadLetter.firstFailedAt()).isEqualTo(WRITTEN);
     assertThat(deadLetter.lastFailedAt()).isEqualTo(WRITTEN);
     assertThat(deadLetter.origin()).isNull();
+  }
+
+  @Test
+  void keepsOnlyTheBeginningOfARecordThatIsTooLargeToBeAnEvent() {
+    String atLimit = "x".repeat(1_048_576);
+
+    assertThat(deadLetter("key", atLimit).payload().length).isEqualTo(1_048_576);
+    assertThat(deadLetter("key", atLimit + "x").payload().length).isEqualTo(65_536);
+    assertThat(deadLetter(atLimit, "{}").recordKey().length).isEqualTo(65_536);
+  }
+
+  @Test
+  void dropsHeadersThatExceedTheirRoomButNeverTheType() {
+    put("huge", "x".repeat(1_000_000));
+    put("fills", "x".repeat(65_530));
+    put("late", "x");
+    put("ce_type", "id.kabar.OrderPaid.v1");
+
+    assertThat(StoredHeaders.read(deadLetter("key", "{}").headers()))
+        .extracting(Header::key)
+        .containsExactly("fills", "ce_type");
   }
 
   private void put(String name, String value) {
