@@ -9,6 +9,7 @@ import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.restore.PossiblySentEmails;
 import id.kabar.notification.settings.ReconciliationSettings;
+import id.kabar.notification.store.PayloadPages;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,12 +85,11 @@ class Recovery {
    * @throws OrderServiceException if some could not be fetched and none was recovered
    */
   boolean recoverBatch(Instant now) {
-    List<Fetched> batch =
-        expected.withStatus(EventStatus.MISSING, after, BATCH).stream()
-            .gather(Gatherers.mapConcurrent(CONCURRENT_REQUESTS, this::fetch))
-            .toList();
+    List<ExpectedEvent> missing = expected.withStatus(EventStatus.MISSING, after, BATCH);
+    List<Fetched> batch = fetchUntilFull(missing);
+    boolean full = batch.size() == BATCH || batch.size() < missing.size();
     boolean skipping = after != null || batch.stream().anyMatch(each -> each.failure() != null);
-    after = skipping && batch.size() == BATCH ? batch.getLast().event() : null;
+    after = skipping && full ? batch.getLast().event() : null;
     if (batch.isEmpty()) {
       return skipping;
     }
@@ -108,6 +109,16 @@ class Recovery {
       }
     }
     return !stored.isEmpty();
+  }
+
+  /** Ends after the event that fills a page, because each may have half a megabyte. */
+  private List<Fetched> fetchUntilFull(List<ExpectedEvent> missing) {
+    var size = new AtomicLong();
+    return missing.stream()
+        .takeWhile(_ -> size.get() < PayloadPages.FULL_BYTES)
+        .gather(Gatherers.mapConcurrent(CONCURRENT_REQUESTS, this::fetch))
+        .peek(each -> size.addAndGet(each.record() == null ? 0 : each.record().value().length()))
+        .toList();
   }
 
   private Fetched fetch(ExpectedEvent event) {
