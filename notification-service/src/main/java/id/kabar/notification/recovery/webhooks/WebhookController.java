@@ -10,9 +10,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
@@ -31,6 +33,7 @@ class WebhookController {
   private final ReportReaders readers;
   private final DeliveryReports reports;
   private final MeterRegistry meters;
+  private final WebhookBodies bodies = new WebhookBodies(Duration.ofSeconds(10));
 
   /** The port is public, so only the first of a series of rejections is logged. */
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
@@ -45,14 +48,14 @@ class WebhookController {
   @Operation(hidden = true)
   @PostMapping("/webhooks/email")
   @ResponseStatus(HttpStatus.NO_CONTENT)
-  void receiveStandardWebhook(HttpServletRequest request) throws IOException {
+  void receiveStandardWebhook(HttpServletRequest request) {
     receive("resend", request);
   }
 
   /** Returns 200, because Postmark and Mailgun document no other status as success. */
   @Operation(hidden = true)
   @PostMapping("/webhooks/{provider}")
-  void receive(@PathVariable String provider, HttpServletRequest request) throws IOException {
+  void receive(@PathVariable String provider, HttpServletRequest request) {
     ReportReader reader =
         readers
             .find(provider)
@@ -62,7 +65,25 @@ class WebhookController {
                         HttpStatus.NOT_FOUND,
                         "webhook-not-configured",
                         "No webhook credentials are configured for this provider."));
-    byte[] body = request.getInputStream().readNBytes(reader.maxBodyBytes() + 1);
+    try {
+      bodies.read(
+          request.getInputStream(), reader.maxBodyBytes(), body -> store(reader, request, body));
+    } catch (TimeoutException e) {
+      throw overloaded(provider, e.getMessage() + " Retry later.");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw overloaded(provider, "The service is stopping. Retry later.");
+    } catch (IOException e) {
+      throw rejected(provider, HttpStatus.BAD_REQUEST, "bad-request", "The body is incomplete.");
+    }
+  }
+
+  private RuntimeException overloaded(String provider, String detail) {
+    return rejected(provider, HttpStatus.SERVICE_UNAVAILABLE, "overloaded", detail);
+  }
+
+  private void store(ReportReader reader, HttpServletRequest request, byte[] body) {
+    String provider = reader.provider();
     if (body.length > reader.maxBodyBytes()) {
       throw rejected(
           provider,

@@ -3,7 +3,7 @@ package id.kabar.notification.recovery.webhooks;
 import id.kabar.notification.settings.EmailSettings;
 import jakarta.servlet.DispatcherType;
 import org.apache.catalina.connector.Connector;
-import org.apache.coyote.AbstractProtocol;
+import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
@@ -25,6 +25,14 @@ class WebhookPort {
   private static final Logger log = LoggerFactory.getLogger(WebhookPort.class);
   private static final int READ_TIMEOUT_MILLIS = 5_000;
 
+  /** Each has about 100 KB of buffers. */
+  private static final int MAX_CONNECTIONS = 200;
+
+  private static final int MAX_WAITING_CONNECTIONS = 4_096;
+
+  /** A caller that is still uploading would get a connection reset instead of its rejection. */
+  private static final int MAX_DISCARDED_BYTES = 16 * 1024 * 1024;
+
   private final ReportReaders readers;
   private final Connector connector = new Connector();
 
@@ -40,9 +48,13 @@ class WebhookPort {
       return _ -> {};
     }
     connector.setPort(settings.webhooks().port());
-    var protocol = (AbstractProtocol<?>) connector.getProtocolHandler();
+    var protocol = (AbstractHttp11Protocol<?>) connector.getProtocolHandler();
     protocol.setAddress(properties.getAddress());
     protocol.setConnectionTimeout(READ_TIMEOUT_MILLIS);
+    protocol.setMaxConnections(MAX_CONNECTIONS);
+    protocol.setAcceptCount(MAX_WAITING_CONNECTIONS);
+    protocol.setMaxKeepAliveRequests(1); // an idle connection would keep a waiting one out
+    protocol.setMaxSwallowSize(MAX_DISCARDED_BYTES);
     log.info("Receiving delivery reports on port {} at {}", connector.getPort(), readers.paths());
     return server -> server.addAdditionalConnectors(connector);
   }
