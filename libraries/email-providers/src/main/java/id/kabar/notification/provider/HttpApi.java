@@ -91,12 +91,19 @@ public final class HttpApi {
       Duration connectTimeout, Duration readTimeout, int maxConnections, @Nullable SslBundle ssl) {
     return ClientHttpRequestFactoryBuilder.httpComponents()
         .withConnectionManagerCustomizer(
-            pool -> pool.setMaxConnTotal(maxConnections).setMaxConnPerRoute(maxConnections))
+            pool ->
+                pool.setConnectionFactory(ResponseLimits.CONNECTIONS)
+                    .setMaxConnTotal(maxConnections)
+                    .setMaxConnPerRoute(maxConnections))
         .withDefaultRequestConfigCustomizer(config -> config.setConnectionKeepAlive(MAX_IDLE_TIME))
         .withHttpClientCustomizer(
             client ->
                 LargeBodies.configure(
-                    client.disableAutomaticRetries().disableContentCompression(), readTimeout))
+                    client
+                        .disableAutomaticRetries()
+                        .disableContentCompression()
+                        .addExecInterceptorFirst("limit", ResponseLimits::limitBody),
+                    readTimeout))
         .build(
             HttpClientSettings.defaults()
                 .withTimeouts(connectTimeout, readTimeout)

@@ -9,6 +9,7 @@ import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
+import id.kabar.notification.provider.LimitedReply;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.provider.smtp.SmtpAdvice.Greeting;
 import jakarta.mail.Address;
@@ -17,6 +18,8 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.URLName;
 import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Field;
 import java.net.SocketException;
 import java.security.GeneralSecurityException;
 import java.util.logging.Level;
@@ -25,10 +28,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
+import org.eclipse.angus.mail.util.LineInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * One SMTP session. It tracks the stage of the dialogue and the server's first negative reply,
@@ -41,6 +46,9 @@ final class SmtpConnection extends SMTPTransport {
   private static final Pattern NEGATIVE_REPLY = Pattern.compile("([45]\\d\\d)(?!\\d)");
   private static final Pattern SIZE_LIMIT = Pattern.compile("\\d{1,18}");
   private static final int NOOP_TIMEOUT_MILLIS = 2_000;
+  private static final int MAX_REPLY_BYTES = 64 * 1024;
+  private static final Field SERVER_INPUT = transportField("serverInput");
+  private static final Field LINE_INPUT = transportField("lineInputStream");
 
   /** Jakarta Mail logs under this class's package. The JDK holds its loggers only weakly. */
   private static final java.util.logging.Logger LIBRARY_LOG =
@@ -211,11 +219,11 @@ final class SmtpConnection extends SMTPTransport {
     if (greeting == Greeting.NONE && !isSSL()) {
       greeting = Greeting.AWAITED_WITHOUT_TLS;
     }
-    int code = super.readServerResponse();
+    int code = readLimitedReply();
     if (code == 334 && login instanceof SmtpLogin.Token) {
       // XOAUTH2 reports an error as a challenge. The rejection follows an empty response.
       sendCommand("");
-      code = super.readServerResponse();
+      code = readLimitedReply();
     }
     String reply = new String(getLastServerResponse().getBytes(ISO_8859_1), UTF_8);
     Matcher negative = NEGATIVE_REPLY.matcher(reply);
@@ -229,6 +237,25 @@ final class SmtpConnection extends SMTPTransport {
       rejection = FailureReport.smtp(stage, Integer.parseInt(negative.group(1)), reply);
     }
     return code;
+  }
+
+  /**
+   * Jakarta Mail has neither a limit nor access to its streams. A limit in the socket would miss
+   * the sockets that an SSL bundle or a proxy creates.
+   */
+  private int readLimitedReply() throws MessagingException {
+    var input = (InputStream) ReflectionUtils.getField(SERVER_INPUT, this);
+    if (input != null) {
+      ReflectionUtils.setField(
+          LINE_INPUT, this, new LineInputStream(new LimitedReply(input, MAX_REPLY_BYTES)));
+    }
+    return super.readServerResponse();
+  }
+
+  private static Field transportField(String name) {
+    Field field = requireNonNull(ReflectionUtils.findField(SMTPTransport.class, name), name);
+    ReflectionUtils.makeAccessible(field);
+    return field;
   }
 
   /** RFC 1870. A server may hang up in the middle of a larger email, without a reply. */

@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.smtp;
 
+import java.util.Map;
 import static id.kabar.notification.provider.smtp.GivenSmtp.emailTo;
 import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
 import static id.kabar.notification.provider.smtp.GivenSmtp.send;
@@ -95,6 +96,33 @@ class SmtpProviderTest {
     assertThat(message).allMatch(line -> line.matches("(?!Bcc:)[\\t -~]{0,998}"));
     GivenAttachments.assertSame(
         GivenSmtp.attachmentsOf(String.join("\r\n", message)), GivenAttachments.DIFFICULT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "greeting, 220, false, UNAVAILABLE",
+    "RCPT, 250, true, UNAVAILABLE",
+    "., 250, false, UNKNOWN",
+    "., 250, true, UNKNOWN"
+  })
+  void overlongReplyFailsLikeABrokenConnection(
+      String command, int code, boolean lines, FailureKind kind) {
+    server.to(command, (lines ? code + "-on\r\n" : code + " on ").repeat(10_000) + code + " ok");
+
+    FailureReport report = failureOf(provider(), BUDI);
+
+    assertThat(report.text()).contains("reply exceeds 64 KiB");
+    assertThat(FailureClassifier.classify(report)).isEqualTo(kind);
+  }
+
+  @Test
+  void limitAppliesToEachReplyOfASession() {
+    String reply = "250-on\r\n".repeat(8_000) + "250 ok";
+    server.to("MAIL", reply).to("RCPT", reply);
+
+    provider().send(key, emailTo(BUDI));
+
+    assertThat(server.received()).isOne();
   }
 
   @Test
@@ -230,7 +258,8 @@ class SmtpProviderTest {
 
   @Test
   void withholdsTheFinalDotWhenNoTimeIsLeftForItsReply() {
-    server.to("DATA", "354-" + "long reply\r\n354-".repeat(50_000) + "\r\n354 go");
+    Map.of(ScriptedSmtp.GREETING, 220, "EHLO", 250, "MAIL", 250, "RCPT", 250, "DATA", 354)
+        .forEach((command, code) -> server.to(command, (code + "-long\r\n").repeat(6_000) + code + " go"));
     EmailProvider provider =
         provider("email.smtp.timeout=1ms", "spring.mail.properties.mail.smtp.timeout=0");
 
