@@ -16,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param state WAITING, PUBLISHED or DISCARDED
  * @param waitsFor why it is not published yet
  * @param until when publishing is retried
- * @param data the complete event, including its personal fields
+ * @param data the event with its recipient; only {@link OrderService#payloadOf} has its items and
+ *     data
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record OrderEvent(

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.InputRejected.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ public class OrderService {
   private static final Duration RESEND_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** With their content, each of an order's events would repeat its items. */
+  private static final String EVENTS = "/orders/{order}/events?content=false";
 
   private static final Logger log = LoggerFactory.getLogger(OrderService.class);
 
@@ -117,7 +122,7 @@ public class OrderService {
 
   /** The number alone could be that of another installation's order. */
   private boolean hasEvent(UUID order, UUID event) {
-    return get(OrderActivity.class, SEND_TIMEOUT, "/orders/{order}/events", order).events().stream()
+    return get(OrderActivity.class, SEND_TIMEOUT, EVENTS, order).events().stream()
         .anyMatch(each -> event.equals(each.eventId()));
   }
 
@@ -126,14 +131,30 @@ public class OrderService {
         ObjectNode.class, SEND_TIMEOUT, "/" + collection + "/{id}/customer?eventId=" + event, id);
   }
 
-  /** Returns the complete events of an order or of a standalone email, oldest first. */
+  /**
+   * Returns the events of an order or of a standalone email, oldest first; see {@link #payloadOf}.
+   */
   public List<OrderEvent> events(UUID aggregate) {
     return activity(aggregate).events();
   }
 
   public OrderActivity activity(UUID aggregate) {
-    return find(OrderActivity.class, TIMEOUT, "/orders/{order}/events", aggregate)
+    return find(OrderActivity.class, TIMEOUT, EVENTS, aggregate)
         .orElseGet(() -> get(OrderActivity.class, TIMEOUT, "/emails/{email}/events", aggregate));
+  }
+
+  /** Returns a listed event with its items and data, which the list of an order omits. */
+  public byte[] payloadOf(OrderEvent listed) {
+    UUID order = listed.stored().uuid("orderId");
+    if (order == null) {
+      return EventJson.write(listed.data());
+    }
+    String path = "/orders/{order}/events?sequence=" + listed.stored().sequence();
+    return get(OrderActivity.class, TIMEOUT, path, order).events().stream()
+        .filter(each -> Objects.equals(each.eventId(), listed.eventId()))
+        .findFirst()
+        .map(each -> EventJson.write(each.data()))
+        .orElseThrow(OrderService::lost);
   }
 
   /** Returns the requested email with this id or event id. */

@@ -25,6 +25,9 @@ public final class AttachmentSql {
       order by position
       """;
 
+  static final String EVENTS_WITH_FILES =
+      "select distinct event_id from attachment where event_id = any(:eventIds)";
+
   static final String SUMMARY =
       """
       select position, size, content is not null as available, content_id, bulk

@@ -1,11 +1,14 @@
 package id.kabar.orders.attachment;
 
+import static java.util.stream.Collectors.toMap;
+
 import id.kabar.orders.outbox.Outbox;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -118,9 +121,15 @@ public class Attachments {
         event.headers());
   }
 
-  /** The same for a payload, which is changed and returned. */
-  public JsonNode withSummary(UUID eventId, ObjectNode payload) {
-    return payload.setAll(fieldsOf(summaries(eventId)));
+  /** The same fields by event id, for those of these events that have files or a message. */
+  public Map<UUID, ObjectNode> summariesOf(List<UUID> eventIds) {
+    return jdbc
+        .sql(AttachmentSql.EVENTS_WITH_FILES)
+        .param("eventIds", eventIds.toArray(UUID[]::new))
+        .query(UUID.class)
+        .list()
+        .stream()
+        .collect(toMap(id -> id, id -> fieldsOf(summaries(id))));
   }
 
   private static ObjectNode fieldsOf(List<Summary> stored) {

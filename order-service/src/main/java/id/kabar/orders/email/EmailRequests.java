@@ -1,6 +1,7 @@
 package id.kabar.orders.email;
 
 import id.kabar.orders.event.EmailRequested;
+import id.kabar.orders.event.Event;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.history.OrderEventSource;
 import java.time.Instant;
@@ -38,7 +39,10 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
   @Query("from EmailRequest e where e.id = :id or e.eventId = :id")
   Optional<EmailRequest> findByIdOrEventId(UUID id);
 
-  List<EmailRequest> findByOrderId(UUID orderId);
+  Optional<EmailRequest> findByOrderIdAndEventId(UUID orderId, UUID eventId);
+
+  @NativeQuery(EmailSql.OF_ORDER_WITHOUT_DATA)
+  List<EmailRequest> findWithoutData(UUID orderId);
 
   List<EmailRequest> findByKeyOrderByCreatedAtDesc(String key, Limit limit);
 
@@ -70,7 +74,12 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
   int redirect(UUID id, String address);
 
   @Override
-  default List<EmailRequested> eventsOf(Order order) {
-    return findByOrderId(order.id()).stream().map(email -> email.toEvent(order)).toList();
+  default List<EmailRequested> eventsWithoutDetails(Order order) {
+    return findWithoutData(order.id()).stream().map(email -> email.toEvent(order)).toList();
+  }
+
+  @Override
+  default Optional<Event> eventOf(Order order, UUID eventId) {
+    return findByOrderIdAndEventId(order.id(), eventId).map(email -> email.toEvent(order));
   }
 }

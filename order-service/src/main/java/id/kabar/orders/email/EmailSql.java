@@ -7,6 +7,13 @@ final class EmailSql {
 
   static final String LOCK_KEY = "select namespace, taken from lock_email_key(:kind, :key)";
 
+  static final String OF_ORDER_WITHOUT_DATA =
+      """
+      select r.*
+      from email_request t, json_populate_record(t, '{"data": null}') r
+      where t.order_id = :orderId
+      """;
+
   static final String NEWEST_TO =
       """
       with to_recipient as materialized (

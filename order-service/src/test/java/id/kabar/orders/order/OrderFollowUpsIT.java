@@ -101,6 +101,31 @@ class OrderFollowUpsIT {
   }
 
   @Test
+  void eventsAreListedWithOrWithoutContentOrOneAtATime() {
+    String events = "/orders/" + id + "/events";
+    post("/orders/" + id + "/shipments", "{'reference': '1', 'data': {'box': 'Locker 7'}}");
+    post("/orders/" + id + "/shipments", "{'reference': '1', 'trackingNumber': 'T'}");
+    post("/orders/" + id + "/refunds", "{'reference': '1', 'amount': 1, 'data': {'box': 'Card'}}");
+    post(
+        "/emails",
+        "{'kind': 'note', 'key': '%1$s', 'orderNumber': '%1$s', 'data': {'box': 'Note'}}"
+            .formatted(number));
+
+    assertThat(shop.get(events).json().findValuesAsString("box"))
+        .containsExactly("Locker 7", "Locker 7", "Card", "Note");
+    assertThat(shop.get(events).json().findValues("z")).hasSize(5);
+    Response brief = shop.get(events + "?content=false");
+    assertThat(brief.json().findValuesAsString("customerEmail"))
+        .hasSize(5)
+        .containsOnly("ani@example.com");
+    assertThat(brief.body()).doesNotContain("box", "\"z\"");
+    assertThat(shop.get(events + "?sequence=4").json().get("events"))
+        .containsExactly(shop.get(events).json().get("events").get(3));
+    assertThat(shop.get(events + "?sequence=6").json().get("events")).isEmpty();
+    assertThat(shop.get(events + "?sequence=x").status()).isEqualTo(400);
+  }
+
+  @Test
   void reportOfAnotherStoresCustomerIsRejected() {
     String report = "{'orderNumber': '%s', 'reference': '1', 'customerEmail': '%s'%s}";
 

@@ -29,7 +29,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Shows a recorded message, or renders an email with the current templates. */
 @Component
@@ -67,7 +66,7 @@ class Previews {
     if (event.isDataExpired() && !event.recipient().equals(OrderService.ERASED)) {
       throw SupportProblems.of(Obstacle.DATA_EXPIRED);
     }
-    byte[] data = JsonMapper.shared().writeValueAsBytes(event.data());
+    byte[] data = orders.payloadOf(event);
     UUID eventId = requireNonNullElse(event.eventId(), emailId);
     Email email = render(new Envelope(eventId, aggregate, event.type(), data));
     Stream<AttachmentSummary> fixed =

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Builds the new email that {@link RedeliveryPolicy} has decided on, from the complete event. */
 @Component
@@ -74,7 +73,7 @@ class Resends {
             requireNonNullElse(original, request.key()),
             request.order(),
             type,
-            JsonMapper.shared().writeValueAsBytes(event.data()));
+            orders.payloadOf(event));
     if (!event.isForCustomer()
         && (redirected || records.emailsAbout(event).stream().anyMatch(records::isRedirected))) {
       // First, so that no email goes to an address by which it cannot be erased.

@@ -1,5 +1,6 @@
 package id.kabar.orders.order.history;
 
+import id.kabar.orders.event.Event;
 import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderConfirmed;
 import id.kabar.orders.event.OrderEvent;
@@ -11,6 +12,8 @@ import id.kabar.orders.event.PaidOrderCancelled;
 import id.kabar.orders.order.Order;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import org.springframework.stereotype.Component;
 
 /** The tables of all events that an order's own row does not hold. */
@@ -36,14 +39,27 @@ record FollowUps(
     }
   }
 
-  List<OrderEvent> eventsOf(Order order) {
-    List<FollowUp> all = new ArrayList<>(refunds.findByOrderId(order.id()));
-    all.addAll(shipments.findByOrderId(order.id()));
-    all.addAll(updates.findByOrderId(order.id()));
-    all.addAll(milestones.findByOrderId(order.id()));
+  /** The confirmations, payments and cancellations, none of which has details. */
+  List<OrderEvent> milestonesOf(Order order) {
+    List<FollowUp> all = new ArrayList<>(milestones.findByOrderId(order.id()));
     if (order.isCancelled()) {
       all.addAll(cancellations.findByOrderId(order.id()));
     }
     return all.stream().map(followUp -> followUp.toEvent(order)).toList();
+  }
+
+  List<OrderEvent> refundsAndParcelsWithoutDetails(Order order) {
+    List<FollowUp> all = new ArrayList<>(refunds.findWithoutDetails(order.id()));
+    all.addAll(shipments.findWithoutDetails(order.id()));
+    all.addAll(updates.findWithoutDetails(order.id()));
+    return all.stream().map(followUp -> followUp.toEvent(order)).toList();
+  }
+
+  Optional<Event> refundOrParcel(Order order, UUID eventId) {
+    return Optional.<FollowUp>empty()
+        .or(() -> shipments.findByOrderIdAndEventId(order.id(), eventId))
+        .or(() -> refunds.findByOrderIdAndEventId(order.id(), eventId))
+        .or(() -> updates.findByOrderIdAndEventId(order.id(), eventId))
+        .map(followUp -> followUp.toEvent(order));
   }
 }

@@ -18,6 +18,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 
 /**
  * Stores and publishes the events of orders, and rebuilds them from the order tables, which outlive
@@ -25,6 +27,9 @@ import org.springframework.transaction.annotation.Transactional;
  */
 @Component
 public class OrderEvents {
+
+  private static final Comparator<Event> BY_SEQUENCE =
+      Comparator.comparingInt(event -> event.position().sequence());
 
   private final Orders orders;
   private final FollowUps followUps;
@@ -87,15 +92,19 @@ public class OrderEvents {
   /** The order's row holds its cancellation only as long as nothing follows it. */
   public void keepCancellation(Order order) {
     if (order.status() == OrderStatus.CANCELLED && !order.isPaidLater()) {
-      ownEvent(order, order.id(), followUpsOf(order))
+      ownEvent(order, order.id(), storedMilestones(order))
           .map(Milestone::new)
           .ifPresent(followUps.milestones()::save);
     }
   }
 
-  /** The id of the order's event of this type, if it has one. */
+  /** The id of the order's confirmation, payment or cancellation of this type, if it has one. */
   public @Nullable UUID idOf(Order order, Class<? extends OrderEvent> type) {
-    return of(order).stream().filter(type::isInstance).map(Event::eventId).findFirst().orElse(null);
+    return milestones(order, substitutePaymentId(order)).stream()
+        .filter(type::isInstance)
+        .map(Event::eventId)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Rejects an order now if a later event of it could exceed the outbox's limit. */
@@ -111,20 +120,57 @@ public class OrderEvents {
    */
   @Transactional(readOnly = true)
   public Optional<Outbox.Event> rebuild(UUID orderId, UUID eventId, String eventType) {
-    return orders.findById(orderId).stream()
-        .flatMap(order -> of(order, eventId).stream())
-        .filter(event -> event.type().equals(eventType) && event.eventId().equals(eventId))
-        .findFirst()
+    return orders
+        .findById(orderId)
+        .flatMap(order -> find(order, eventId, eventId))
+        .filter(event -> event.type().equals(eventType))
         .map(publisher::rebuild);
   }
 
-  /** All events of an order, oldest first. A payment whose id was not stored gets a substitute. */
-  public List<Event> of(Order order) {
-    return of(order, EventIds.ofOrder(order.id(), "payment"));
+  /**
+   * All events of an order, oldest first. They share the order's items, and lack their own details,
+   * so that the list stays small. A transaction would keep those incomplete rows for its later
+   * queries, so none may be open.
+   */
+  public List<Event> withoutDetails(Order order) {
+    Assert.state(
+        !TransactionSynchronizationManager.isActualTransactionActive(), "A transaction is open");
+    List<Event> events = milestones(order, substitutePaymentId(order));
+    if (order.hasFollowUps()) {
+      events.addAll(followUps.refundsAndParcelsWithoutDetails(order));
+      sources.forEach(source -> events.addAll(source.eventsWithoutDetails(order)));
+      events.sort(BY_SEQUENCE);
+    }
+    return events;
   }
 
-  private List<Event> of(Order order, UUID defaultPaymentId) {
-    List<Event> events = followUpsOf(order);
+  /** One complete event of an order. */
+  public Optional<Event> find(Order order, UUID eventId) {
+    return find(order, eventId, substitutePaymentId(order));
+  }
+
+  private Optional<Event> find(Order order, UUID eventId, UUID defaultPaymentId) {
+    Optional<Event> found = Optional.empty();
+    if (order.hasFollowUps()) {
+      found = followUps.refundOrParcel(order, eventId);
+      for (OrderEventSource source : sources) {
+        found = found.or(() -> source.eventOf(order, eventId));
+      }
+    }
+    return found.or(
+        () ->
+            milestones(order, defaultPaymentId).stream()
+                .filter(it -> it.eventId().equals(eventId))
+                .findFirst());
+  }
+
+  /** For a payment whose id was not stored. */
+  private static UUID substitutePaymentId(Order order) {
+    return EventIds.ofOrder(order.id(), "payment");
+  }
+
+  private List<Event> milestones(Order order, UUID defaultPaymentId) {
+    List<Event> events = storedMilestones(order);
     ownEvent(order, defaultPaymentId, events).ifPresent(events::addFirst);
     return events;
   }
@@ -136,12 +182,11 @@ public class OrderEvents {
         .filter(own -> followUps.stream().noneMatch(it -> it.eventId().equals(own.eventId())));
   }
 
-  private List<Event> followUpsOf(Order order) {
+  private List<Event> storedMilestones(Order order) {
     List<Event> events = new ArrayList<>();
     if (order.hasFollowUps()) {
-      events.addAll(followUps.eventsOf(order));
-      sources.forEach(source -> events.addAll(source.eventsOf(order)));
-      events.sort(Comparator.comparingInt(event -> event.position().sequence()));
+      events.addAll(followUps.milestonesOf(order));
+      events.sort(BY_SEQUENCE);
     }
     return events;
   }

@@ -3,6 +3,7 @@ package id.kabar.orders.order.history;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.repository.Repository;
 
 /** The stored refunds. */
@@ -12,5 +13,8 @@ interface Refunds extends Repository<Refund, UUID> {
 
   Optional<Refund> findByOrderIdAndReference(UUID orderId, String reference);
 
-  List<Refund> findByOrderId(UUID orderId);
+  Optional<Refund> findByOrderIdAndEventId(UUID orderId, UUID eventId);
+
+  @NativeQuery("select r.* from refund" + FollowUp.OF_ORDER_WITHOUT_DETAILS)
+  List<Refund> findWithoutDetails(UUID orderId);
 }

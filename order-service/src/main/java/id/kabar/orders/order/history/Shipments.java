@@ -3,6 +3,7 @@ package id.kabar.orders.order.history;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.repository.Repository;
 
 /** The stored shipments. */
@@ -12,5 +13,8 @@ interface Shipments extends Repository<Shipment, UUID> {
 
   Optional<Shipment> findByOrderIdAndReference(UUID orderId, String reference);
 
-  List<Shipment> findByOrderId(UUID orderId);
+  Optional<Shipment> findByOrderIdAndEventId(UUID orderId, UUID eventId);
+
+  @NativeQuery("select r.* from shipment" + FollowUp.OF_ORDER_WITHOUT_DETAILS)
+  List<Shipment> findWithoutDetails(UUID orderId);
 }

@@ -3,6 +3,7 @@ package id.kabar.orders.order.history;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.repository.Repository;
 
 /** The stored tracking updates. */
@@ -12,5 +13,8 @@ interface TrackingUpdates extends Repository<TrackingUpdate, UUID> {
 
   Optional<TrackingUpdate> findByOrderIdAndReference(UUID orderId, String reference);
 
-  List<TrackingUpdate> findByOrderId(UUID orderId);
+  Optional<TrackingUpdate> findByOrderIdAndEventId(UUID orderId, UUID eventId);
+
+  @NativeQuery("select r.* from tracking_update" + FollowUp.OF_ORDER_WITHOUT_DETAILS)
+  List<TrackingUpdate> findWithoutDetails(UUID orderId);
 }

@@ -1,5 +1,6 @@
 package id.kabar.orders.order.web;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.event.Event;
@@ -10,17 +11,22 @@ import id.kabar.orders.order.correction.AddressCorrection;
 import id.kabar.orders.order.correction.OrderCorrections;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.outbox.WaitingEvents;
+import id.kabar.orders.receipt.Receipt;
 import id.kabar.orders.rejection.RejectedReport;
 import id.kabar.orders.rejection.RejectedReports;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Shows events with their publication state. */
 @Component
@@ -71,12 +77,16 @@ public class EventViews {
       List<RejectedReport> rejectedReports,
       List<OrderChange> changes) {}
 
+  @JsonIgnoreProperties({"items", "adjustments", "data"})
+  private interface WithoutContent {}
+
   private final OrderEvents events;
   private final WaitingEvents waiting;
   private final OrderCorrections corrections;
   private final RejectedReports rejected;
   private final Attachments attachments;
   private final JsonMapper json;
+  private final JsonMapper withoutContent;
 
   EventViews(
       OrderEvents events,
@@ -91,11 +101,20 @@ public class EventViews {
     this.rejected = rejected;
     this.attachments = attachments;
     this.json = json;
+    this.withoutContent = json.rebuild().addMixIn(Receipt.class, WithoutContent.class).build();
   }
 
-  EventList listOf(Order order) {
+  EventList listOf(Order order, boolean content, @Nullable Integer sequence) {
+    List<Event> listed =
+        events.withoutDetails(order).stream()
+            .filter(it -> sequence == null || it.position().sequence() == sequence)
+            .toList();
+    Function<Event, ObjectNode> data =
+        content
+            ? it -> json.valueToTree(events.find(order, it.eventId()).orElse(it))
+            : withoutContent::valueToTree;
     return new EventList(
-        views(order.id(), events.of(order), order.paymentEventId()),
+        views(order.id(), listed, order.paymentEventId(), data),
         corrections.of(order.id()).stream().map(CorrectionView::of).toList(),
         rejected.ofOrder(order.id(), order.orderNumber()),
         order.changes().history());
@@ -103,27 +122,48 @@ public class EventViews {
 
   public EventList listOf(EmailRequested email) {
     return new EventList(
-        views(email.aggregateId(), List.of(email), null), List.of(), List.of(), List.of());
+        views(email.aggregateId(), List.of(email), null, json::valueToTree),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
-  private List<EventView> views(UUID aggregateId, List<Event> all, @Nullable UUID paymentEventId) {
+  /** Builds each view only when the response writes it, because each repeats the order's items. */
+  private List<EventView> views(
+      UUID aggregateId,
+      List<Event> all,
+      @Nullable UUID paymentEventId,
+      Function<Event, ObjectNode> data) {
     // Read after the events: otherwise one committed in between would appear as published.
     List<WaitingEvents.Event> unpublished = waiting.find(aggregateId.toString());
     List<WaitingEvents.Discarded> discarded = waiting.discarded(aggregateId);
-    return all.stream()
-        .map(
-            event ->
-                view(
-                    event instanceof OrderPaid ? paymentEventId : event.eventId(),
-                    event,
-                    unpublished,
-                    discarded))
-        .toList();
+    Map<UUID, ObjectNode> files =
+        attachments.summariesOf(all.stream().map(Event::eventId).toList());
+    return new AbstractList<>() {
+      @Override
+      public EventView get(int index) {
+        Event event = all.get(index);
+        ObjectNode payload = data.apply(event);
+        Optional.ofNullable(files.get(event.eventId())).ifPresent(payload::setAll);
+        return view(
+            event instanceof OrderPaid ? paymentEventId : event.eventId(),
+            event,
+            payload,
+            unpublished,
+            discarded);
+      }
+
+      @Override
+      public int size() {
+        return all.size();
+      }
+    };
   }
 
-  private EventView view(
+  private static EventView view(
       @Nullable UUID eventId,
       Event event,
+      JsonNode data,
       List<WaitingEvents.Event> unpublished,
       List<WaitingEvents.Discarded> discarded) {
 
@@ -146,6 +186,6 @@ public class EventViews {
         row.isPresent() ? State.WAITING : finalState,
         row.map(WaitingEvents.Event::waitsFor).orElse(null),
         row.map(WaitingEvents.Event::until).orElse(null),
-        attachments.withSummary(event.eventId(), json.valueToTree(event)));
+        data);
   }
 }

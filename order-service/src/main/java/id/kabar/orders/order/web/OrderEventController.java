@@ -19,6 +19,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -78,11 +79,10 @@ class OrderEventController {
     AddressState state = addresses.statesOf(List.of(id)).stream().findFirst().orElse(null);
     Order order = orders.find(id);
     Event event =
-        events.of(order).stream()
-            .filter(it -> it.eventId().equals(eventId))
+        Optional.ofNullable(eventId)
+            .flatMap(it -> events.find(order, it))
             // A requested email may be the shop's internal note about the order.
             .filter(it -> caller.isShop() || !(it instanceof EmailRequested))
-            .findFirst()
             .orElse(null);
     return Customer.of(
         event == null ? order.snapshot() : event.addressee(),
@@ -114,8 +114,17 @@ class OrderEventController {
   @ApiResponse(responseCode = "200", description = "The events, oldest first")
   @ApiResponse(responseCode = "404", description = "Order not found")
   @GetMapping("/events")
-  EventList listOrderEvents(@PathVariable UUID id) {
+  EventList listOrderEvents(
+      @PathVariable UUID id,
+      @Parameter(
+              description =
+                  "False omits the items, adjustments, data and details, which can make each event large")
+          @RequestParam(defaultValue = "true")
+          boolean content,
+      @Parameter(description = "Only the event at this position, from 1")
+          @RequestParam(required = false)
+          @Nullable Integer sequence) {
     caller.requireWholeShop();
-    return views.listOf(orders.find(id));
+    return views.listOf(orders.find(id), content, sequence);
   }
 }
