@@ -225,7 +225,7 @@ record Databases(Sources sources) {
     return jdbc(database).sql(sql).params(parameters).query(String.class).list();
   }
 
-  private JdbcClient jdbc(String database) {
+  JdbcClient jdbc(String database) {
     return new Database(database, sources.user(), sources.password()).client();
   }
 }

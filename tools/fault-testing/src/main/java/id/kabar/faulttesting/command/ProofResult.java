@@ -23,6 +23,13 @@ record ProofResult(Status status, List<String> skipped) {
   /** Tests and chaos runs mark each omission with this prefix. */
   private static final Pattern OMISSION = Pattern.compile("(?m)^SKIPPED: (.*)$");
 
+  private static final Pattern FIGURE = Pattern.compile("(?m)^FIGURE: (.*)$");
+
+  /** The measurements that the tests have marked for the summary. */
+  static List<String> figuresIn(String log) {
+    return FIGURE.matcher(log).results().map(line -> line.group(1)).toList();
+  }
+
   static ProofResult of(int exitCode, String log, boolean hasTests) {
     List<String> skipped =
         OMISSION.matcher(log).results().map(line -> line.group(1)).distinct().toList();

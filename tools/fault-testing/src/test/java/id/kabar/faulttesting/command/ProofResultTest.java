@@ -25,6 +25,12 @@ class ProofResultTest {
   }
 
   @Test
+  void findsTheMarkedFigures() {
+    assertThat(ProofResult.figuresIn("[INFO] no FIGURE: a\nFIGURE: heap 90\n"))
+        .containsExactly("heap 90");
+  }
+
+  @Test
   void soakPassesWithoutTests() {
     assertThat(ProofResult.of(0, "", false).status()).isEqualTo(Status.PASS);
   }
