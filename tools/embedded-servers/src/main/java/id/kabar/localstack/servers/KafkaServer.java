@@ -2,6 +2,7 @@ package id.kabar.localstack.servers;
 
 import static java.util.stream.Collectors.joining;
 
+import id.kabar.serviceclient.ServerFailed;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -67,6 +68,11 @@ public class KafkaServer extends ServerProcess {
 
   @Override
   protected void prepare() throws IOException {
+    if (home.toString().contains(",")) { // log.dirs is a list, and has no escape
+      throw new ServerFailed(
+          "Kafka cannot use a folder whose path has a comma: %s. Choose another with --data."
+              .formatted(home));
+    }
     Path data = Files.createDirectories(home.resolve("data"));
     String settings =
         """
