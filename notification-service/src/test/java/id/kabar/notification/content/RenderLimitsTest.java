@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
 
 class RenderLimitsTest {
 
@@ -60,7 +59,13 @@ class RenderLimitsTest {
 
   @Test
   void templateCheckSharesTheLimit() throws IOException {
-    var kind = new GivenKind(folder, "body.txt", "{{>long}}".repeat(11), "../../partials/long.txt", LINE.repeat(1_000));
+    var kind =
+        new GivenKind(
+            folder,
+            "body.txt",
+            "{{>long}}".repeat(11),
+            "../../partials/long.txt",
+            LINE.repeat(1_000));
 
     assertThat(kind.content.templates.error(null, "note").orElseThrow())
         .contains("1000000 characters");

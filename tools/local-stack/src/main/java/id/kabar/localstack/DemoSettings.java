@@ -8,19 +8,6 @@ final class DemoSettings {
 
   private static final String VARIABLE = "SPRING_CONFIG_LOCATION";
 
-  /** A variable would override the user's files, so the demo's file ranks just above the jar. */
-  private static final String LOCATIONS =
-      "classpath:/,%s,optional:file:./;optional:file:./config/;optional:file:./config/*/";
-
-  private static final String SETTINGS =
-      """
-      # Kabar rewrites this file. Your environment variables and settings files override it.
-      orders.access.required=false
-      orders.default-currency=IDR
-      email.from=no-reply@kabar.id
-      email.http.idempotent-url=%s
-      """;
-
   private DemoSettings() {}
 
   /** Writes the file, and returns the variables with which a service reads it. */
@@ -28,9 +15,20 @@ final class DemoSettings {
     if (!user.getOrDefault(VARIABLE, "").isBlank()) {
       return Map.of();
     }
-    String file = folder.writeDemoSettings(SETTINGS.formatted(stub)).toUri().toString();
+    String settings =
+        """
+        # Kabar rewrites this file. Your environment variables and settings files override it.
+        orders.access.required=false
+        orders.default-currency=IDR
+        email.from=no-reply@kabar.id
+        email.http.idempotent-url=%s
+        """
+            .formatted(stub);
+    String file = folder.writeDemoSettings(settings).toUri().toString();
     // Spring Boot reads these characters as separators and as a wildcard.
     String location = file.replace(",", "%2C").replace(";", "%3B").replace("*", "%2A");
-    return Map.of(VARIABLE, LOCATIONS.formatted(location));
+    // A variable would override the user's files, so the demo's file ranks just above the jar.
+    String usersFiles = "optional:file:./;optional:file:./config/;optional:file:./config/*/";
+    return Map.of(VARIABLE, "classpath:/," + location + "," + usersFiles);
   }
 }

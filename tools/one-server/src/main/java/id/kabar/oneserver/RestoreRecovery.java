@@ -177,7 +177,7 @@ public record RestoreRecovery(
     String prompt =
         "Press Enter when the shop has finished. The waiting emails then count as possibly sent. If the shop has repeated nothing, as after a move, type skip: ";
     if (operator == null || !operator.apply(prompt).equals("skip")) {
-      sql.apply(Database.NOTIFICATIONS, "select declare_restore()");
+      var _ = sql.apply(Database.NOTIFICATIONS, "select declare_restore()");
       Terminal.good("Declared the restore again, so the waiting emails count as possibly sent.");
     }
   }

@@ -1,6 +1,5 @@
 package id.kabar.notification.provider.smtp;
 
-import java.util.Map;
 import static id.kabar.notification.provider.smtp.GivenSmtp.emailTo;
 import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
 import static id.kabar.notification.provider.smtp.GivenSmtp.send;
@@ -29,6 +28,7 @@ import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -259,7 +259,9 @@ class SmtpProviderTest {
   @Test
   void withholdsTheFinalDotWhenNoTimeIsLeftForItsReply() {
     Map.of(ScriptedSmtp.GREETING, 220, "EHLO", 250, "MAIL", 250, "RCPT", 250, "DATA", 354)
-        .forEach((command, code) -> server.to(command, (code + "-long\r\n").repeat(6_000) + code + " go"));
+        .forEach(
+            (command, code) ->
+                server.to(command, (code + "-long\r\n").repeat(6_000) + code + " go"));
     EmailProvider provider =
         provider("email.smtp.timeout=1ms", "spring.mail.properties.mail.smtp.timeout=0");
 
