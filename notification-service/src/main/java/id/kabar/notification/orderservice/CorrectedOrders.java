@@ -243,7 +243,7 @@ public class CorrectedOrders {
   private Received update(boolean mayRequest) {
     State state = table.state();
     follow(state);
-    Received received = mayRequest && client.isConfigured() ? request(state) : Received.NOTHING;
+    Received received = mayRequest ? request(state) : Received.NOTHING;
     if (received == Received.OTHER_LIST) {
       table.startOver();
       return update(true);
@@ -252,9 +252,7 @@ public class CorrectedOrders {
       table.markComplete(state);
     }
     boolean complete =
-        !recovering
-            && refusal == null
-            && (received == Received.ALL || !client.isConfigured() || !state.mayHaveLostEntries());
+        !recovering && refusal == null && (received == Received.ALL || !state.mayHaveLostEntries());
     if (received == Received.PART) {
       copy = Copy.MORE_PAGES;
     } else {

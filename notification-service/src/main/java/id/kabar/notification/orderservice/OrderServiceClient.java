@@ -81,11 +81,6 @@ public class OrderServiceClient {
             : new ClientCredentials(client, http(ISSUER_TIMEOUT, issuerSsl), clock);
   }
 
-  /** Whether {@code notification.orders.url} is set. */
-  public boolean isConfigured() {
-    return settings.url() != null;
-  }
-
   /** Why the latest request failed; empty if it succeeded or none was made. */
   public Optional<String> failure() {
     return Optional.ofNullable(failure.get());
@@ -148,9 +143,6 @@ public class OrderServiceClient {
       Duration timeout,
       String uriTemplate,
       Object... variables) {
-    if (!isConfigured()) {
-      throw notConfigured();
-    }
     try {
       T body = request(reader, null, timeout, uriTemplate, variables);
       recordSuccess();
@@ -190,15 +182,11 @@ public class OrderServiceClient {
       Duration timeout,
       String uriTemplate,
       Object... variables) {
-    String url = settings.url();
-    if (url == null) {
-      throw notConfigured();
-    }
     RestClient.RequestBodySpec request =
         clientsByTimeout
             .computeIfAbsent(timeout, this::jsonClient)
             .method(body == null ? HttpMethod.GET : HttpMethod.POST)
-            .uri(url.replaceFirst("/+$", "") + uriTemplate, variables);
+            .uri(settings.url().replaceFirst("/+$", "") + uriTemplate, variables);
     if (body != null) {
       request.contentType(MediaType.APPLICATION_JSON).body(body);
     }
@@ -232,11 +220,6 @@ public class OrderServiceClient {
       throw new OrderServiceException(
           0, "the response of order-service " + describe(e) + "; check notification.orders.url");
     }
-  }
-
-  private static OrderServiceException notConfigured() {
-    return new OrderServiceException(
-        0, "the URL of order-service is not configured; set notification.orders.url");
   }
 
   private static OrderServiceException notOrderService() {

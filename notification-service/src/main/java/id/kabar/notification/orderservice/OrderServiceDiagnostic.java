@@ -39,12 +39,6 @@ class OrderServiceDiagnostic implements Diagnostic {
 
   @Override
   public List<Finding> run() {
-    if (!orders.isConfigured()) {
-      return List.of(
-          Finding.warning(
-              "The URL of order-service is not set: reconciliation, order searches and resends are unavailable.",
-              "Set notification.orders.url."));
-    }
     try {
       corrected.refreshIfStale();
     } catch (DataAccessException e) {

@@ -4,7 +4,6 @@ import id.kabar.notification.kafka.ListenerFailures;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
-import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.ShopOutbox;
 import id.kabar.notification.recovery.reconciliation.OverdueEvents;
@@ -22,7 +21,6 @@ import org.springframework.stereotype.Component;
 @Component
 record ArrivalConditions(
     OverdueEvents events,
-    OrderServiceClient client,
     OrderService orders,
     OrderDirectory directory,
     ListenerFailures listeners,
@@ -30,7 +28,7 @@ record ArrivalConditions(
 
   /** False if the settings leave a part of the way unobserved. */
   boolean areComplete() {
-    return client.isConfigured() && events.areTracked();
+    return events.areTracked();
   }
 
   List<Observation> observe() {
@@ -40,9 +38,6 @@ record ArrivalConditions(
             .delaying(null));
     Observation listening = Observation.ofLoop(Alert.LISTENER_FAILING, listeners.failures());
     found.add(listening);
-    if (!client.isConfigured()) {
-      return found;
-    }
     try {
       found.addAll(ofShopOutbox(shopOutbox()));
     } catch (OrderServiceException e) {

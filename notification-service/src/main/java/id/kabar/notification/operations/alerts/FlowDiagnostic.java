@@ -42,7 +42,7 @@ record FlowDiagnostic(FlowMonitor monitor, Messages messages) implements Diagnos
               Finding.warning(
                   "Without reconciliation, Kabar cannot detect a delay in the outbox or in Kafka."
                       + (flow.latestEmailsFailed() ? " " + failed : ""),
-                  "Set notification.orders.url and notification.reconciliation.enabled=true."));
+                  "Set notification.reconciliation.enabled=true."));
     };
   }
 

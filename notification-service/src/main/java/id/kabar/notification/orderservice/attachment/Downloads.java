@@ -38,10 +38,6 @@ public class Downloads {
 
   private static final String CONTENT_EXPIRED = "attachment-expired";
 
-  private static final String NOT_CONFIGURED =
-      "The attachments cannot be downloaded, because the URL of order-service is not configured;"
-          + " set notification.orders.url, then replay";
-
   private static final String EXPIRED =
       "The attachments have expired (orders.attachments.retention); the shop must request a new"
           + " email with the files";
@@ -105,9 +101,6 @@ public class Downloads {
   public Download download(RequestAttachments wanted, Duration timeout) {
     if (wanted.isEmpty()) {
       return new Complete(List.of());
-    }
-    if (!client.isConfigured()) {
-      return new Impossible(NOT_CONFIGURED);
     }
     try {
       return unlessPaused(timeout, () -> request(wanted, timeout));

@@ -67,7 +67,7 @@ class AttentionOutcomes {
 
   @Scheduled(fixedRate = 5_000)
   void post() {
-    if (!orders.isConfigured() || !posting.tryAcquire()) {
+    if (!posting.tryAcquire()) {
       return;
     }
     try {

@@ -74,7 +74,7 @@ class FinishedEmails {
     List<Outcome> batch =
         statements.query(TAKE, parameters, new DataClassRowMapper<>(Outcome.class));
     List<Outcome> known = batch.stream().filter(each -> each.outcome() != null).toList();
-    if (!known.isEmpty() && orders.isConfigured()) {
+    if (!known.isEmpty()) {
       known.forEach(each -> events.add(each.eventId()));
       orders.post(Map.of("outcomes", known), Duration.ofSeconds(3), "/email-outcomes");
       failing = false;

@@ -71,7 +71,7 @@ class RestoredOutcomes {
   void read() {
     try {
       for (String wanted : statements.query(WANTED, Map.of(), (row, _) -> row.getString(1))) {
-        if (!client.isConfigured() || copy(orders.shopOutbox())) {
+        if (copy(orders.shopOutbox())) {
           statements.update(FINISH, Map.of("wanted", wanted));
         }
       }

@@ -15,7 +15,6 @@ import id.kabar.notification.kafka.ListenerFailures;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
-import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.ShopOutbox;
 import id.kabar.notification.recovery.reconciliation.OverdueEvents;
@@ -61,7 +60,6 @@ class FlowMonitorTest {
   private final FailedCalls failedCalls = mock();
   private final LedgerCheckpoints ledger = mock();
   private final OverdueEvents events = mock();
-  private final OrderServiceClient client = mock();
   private final OrderService orders = mock();
   private final OrderDirectory directory = mock();
   private final SendLoopHealth loop = mock();
@@ -71,7 +69,7 @@ class FlowMonitorTest {
   private final SendingConditions ofSending =
       new SendingConditions(sending, routes, inbox, failedCalls, ledger, loop);
   private final ArrivalConditions ofArrival =
-      new ArrivalConditions(events, client, orders, directory, listeners, clock);
+      new ArrivalConditions(events, orders, directory, listeners, clock);
   private final Messages messages =
       new Messages(new AlertSettings(null, "http://localhost"), "", GivenSettings.email());
   private FlowMonitor monitor;
@@ -82,7 +80,6 @@ class FlowMonitorTest {
     suspend(null, false);
     when(inbox.pending()).thenReturn(new PendingEmails(7, 6, 190_000));
     when(inbox.overdueFor(any(), anyBoolean())).thenReturn(new Overdue(0, null));
-    when(client.isConfigured()).thenReturn(true);
     when(events.areTracked()).thenReturn(true);
     when(orders.shopOutbox()).thenReturn(withFailedRows(false));
     monitor = new FlowMonitor(ofSending, ofArrival, clock, meters);

@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import id.kabar.notification.deadletter.DeadLetterRules;
@@ -787,7 +786,6 @@ class ShopOutcomesIT {
   /** During its post, PostgreSQL ends the transaction, and another instance takes the batch. */
   private static OrderServiceClient overtakenBy(String otherInstance) {
     OrderServiceClient client = mock();
-    when(client.isConfigured()).thenReturn(true);
     doAnswer(
             _ -> {
               database.execute(
