@@ -8,10 +8,13 @@ import java.util.stream.Stream;
 /** The connections that Kabar encrypts unless their settings say otherwise. */
 public final class RequiredTls {
 
-  /** The parameters by which a URL chooses its mode, in the spellings of the usual clients. */
+  /**
+   * The parameters by which a URL chooses its mode, in the spellings of the usual clients. Only
+   * MariaDB's driver reads {@code useSsl}.
+   */
   private static final Pattern STATED_MODE =
       Pattern.compile(
-          "(?i)[?&]((use|require)?[-_]?ssl|tls|ssl[-_]?(mode|accept|ca|root[-_]?cert)|server[-_]?ssl[-_]?cert)(?=[=&]|$)");
+          "(?i)^jdbc:m.*[?&]usessl=|[?&]((require[-_]?)?ssl|tls|ssl[-_]?(mode|accept|ca|root[-_]?cert)|server[-_]?ssl[-_]?cert)(?=[=&]|$)");
 
   /** The authority, and the parameter with which PostgreSQL's driver replaces it. */
   private static final Pattern HOSTS =

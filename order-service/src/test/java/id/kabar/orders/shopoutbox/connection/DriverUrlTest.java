@@ -69,6 +69,8 @@ class DriverUrlTest {
           jdbc:mariadb://address=(host=127.0.0.1)(port=1)/shop      | ''
           jdbc:mariadb://db.example.com/shop?useSSL=false           | ''
           jdbc:mariadb://db.example.com/shop?useSsl=true            | ''
+          jdbc:mariadb://db.example.com/shop?use_ssl=true           | &sslMode=trust
+          jdbc:postgresql://db.example.com/shop?useSSL=true         | &sslmode=require
           jdbc:mariadb://db.example.com/shop?sslMode=disable        | ''
           jdbc:postgresql://db.example.com/shop?sslmode=prefer      | ''
           jdbc:postgresql://shop-db:5432/shop.v2                    | ''

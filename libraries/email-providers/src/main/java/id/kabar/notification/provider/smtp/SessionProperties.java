@@ -52,8 +52,11 @@ final class SessionProperties {
     }
     // The default is the machine's name, and some servers reject EHLO localhost.
     properties.putIfAbsent(prefix + "localhost", IDN.toASCII(senderDomain, IDN.ALLOW_UNASSIGNED));
+    // Without a username, Jakarta Mail sends the password with mail.smtp.user or the process's
+    // user.
     boolean sendsPasswordOverNetwork =
-        login.username() != null && RequiredTls.forLogin(String.valueOf(mail.getHost()));
+        (login.username() != null || login.secret() != null)
+            && RequiredTls.forLogin(String.valueOf(mail.getHost()));
     if (sendsPasswordOverNetwork && !"false".equals(properties.get(prefix + "starttls.enable"))) {
       properties.putIfAbsent(prefix + "starttls.required", "true"); // implicit TLS satisfies it
     }

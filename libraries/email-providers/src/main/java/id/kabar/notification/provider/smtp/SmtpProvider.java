@@ -205,7 +205,7 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
           server.describe(connection)
               + (connection.acceptsSender(sender.address())
                   ? ""
-                  : "; the sender is unchecked, because the server did not accept it at the moment"));
+                  : "; the sender is unchecked, because the server temporarily rejected it"));
     } finally {
       pool.discard(connection);
     }

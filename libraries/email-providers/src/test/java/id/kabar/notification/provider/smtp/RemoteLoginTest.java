@@ -9,6 +9,7 @@ import id.kabar.testservers.ScriptedSmtp;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
@@ -54,9 +55,25 @@ class RemoteLoginTest {
     assertThat(connection.isLoggedIn()).isTrue();
   }
 
-  /** The properties are those for that host, but the connection stays on loopback. */
+  @Test
+  void sendsNoPasswordWithJakartaMailsOwnUsername() {
+    var login = new SmtpLogin.Password(null, "secret");
+
+    var failure =
+        catchThrowableOfType(
+            EmailNotSent.class,
+            () -> serverAt("smtp.example.com", "user", "shop", login).connect());
+
+    assertThat(server.lines()).noneMatch(line -> line.startsWith("AUTH"));
+    assertThat(failure.report().stage()).isEqualTo(Stage.TLS);
+  }
+
   private SmtpServer serverAt(String host, String property, String value) {
-    var login = new SmtpLogin.Password("shop", "secret");
+    return serverAt(host, property, value, new SmtpLogin.Password("shop", "secret"));
+  }
+
+  /** The properties are those for that host, but the connection stays on loopback. */
+  private SmtpServer serverAt(String host, String property, String value, SmtpLogin login) {
     var mail = new JavaMailSenderImpl();
     mail.setHost(host);
     mail.getJavaMailProperties().put("mail.smtp." + property, value);
