@@ -108,6 +108,7 @@ public final class ServerRestore {
         showKeptFiles();
       }
       Optional<String> advice = checkSettings();
+      advice.ifPresent(text -> Terminal.caution("%s", text));
       Files.deleteIfExists(backups.pauseMarker());
       new HostSetup(folder, compose.networks()).restore();
       boolean otherRelease = !folder.release().equals(release);
@@ -119,11 +120,8 @@ public final class ServerRestore {
       Files.deleteIfExists(backups.upgradeMarker());
       Files.delete(backups.restoreMarker());
       restored.run();
-      try {
-        start(otherRelease);
-      } finally {
-        advice.ifPresent(text -> Terminal.caution("%s", text));
-      }
+      start(otherRelease);
+      advice.ifPresent(text -> Terminal.caution("%s", text)); // the build's output has buried it
     } catch (IOException e) {
       throw backups.failure(e);
     }

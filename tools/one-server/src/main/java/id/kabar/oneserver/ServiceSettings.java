@@ -39,6 +39,11 @@ record ServiceSettings(String service, JsonNode environment) {
     return get(name).equalsIgnoreCase(value);
   }
 
+  /** Whether any value contains this lower-case text. */
+  boolean mentions(String text) {
+    return environment.toString().toLowerCase(Locale.ROOT).contains(text);
+  }
+
   private static String text(JsonNode value) {
     return value.asString("").replace("$$", "$").strip();
   }

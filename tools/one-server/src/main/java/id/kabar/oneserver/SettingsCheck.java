@@ -2,11 +2,14 @@ package id.kabar.oneserver;
 
 import static id.kabar.oneserver.EnvFile.line;
 
+import id.kabar.operatorcli.keys.ApiKey;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.support.tls.RequiredTls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Finds the settings of a server folder with which this release could stop sending. */
@@ -47,13 +50,17 @@ final class SettingsCheck {
     if (hadOldDefaults) {
       checkShopDatabase();
       checkLogin();
+      checkOwnKey();
     }
-    Optional<String> advice = hadOldDefaults ? howToKeepIdempotencyKeys() : Optional.empty();
+    Optional<String> advice =
+        Stream.concat(uncheckedImports().stream(), howToKeepIdempotencyKeys().stream())
+            .filter(_ -> hadOldDefaults)
+            .reduce((first, second) -> first + "\n\n" + second);
     if (choices.isEmpty()) {
       return advice;
     }
     throw new ServerFailed(
-        "With the settings in %s, this release could stop sending. %s Add one line of each group, and repeat the command. If compose.override.yaml sets that variable, change it there.%n%n%s%s"
+        "With the settings in %s, this release could stop sending. %s Add one line of each group to the end of its file, and repeat the command. If compose.override.yaml sets that variable, change it there.%n%n%s%s"
             .formatted(
                 folder,
                 state,
@@ -86,23 +93,30 @@ final class SettingsCheck {
   private void checkShopDatabase() {
     var setting = orders.find("ORDERS_SHOP_OUTBOX_URL").orElse(null);
     if (setting != null && RequiredTls.forDatabase(setting.getValue())) {
-      String url = setting.getValue() + (setting.getValue().contains("?") ? "&" : "?");
-      boolean postgres = url.startsWith("jdbc:postgresql:");
+      String joint = setting.getValue().contains("?") ? "&" : "?";
+      boolean postgres = setting.getValue().startsWith("jdbc:postgresql:");
       offer(
           orders,
           "The shop's database now requires TLS, unless its URL states a mode",
-          line(setting.getKey(), url + (postgres ? "sslmode=require" : "sslMode=trust"))
+          lineWith(
+                  setting.getKey(),
+                  setting,
+                  joint + (postgres ? "sslmode=require" : "sslMode=trust"))
               + " # if that server offers TLS",
-          line(setting.getKey(), url + (postgres ? "sslmode=prefer" : "sslMode=disable"))
+          lineWith(
+                  setting.getKey(),
+                  setting,
+                  joint + (postgres ? "sslmode=prefer" : "sslMode=disable"))
               + " # as before, which may be unencrypted");
     }
   }
 
-  /** A login with a token has always required TLS. */
+  /** A login with a token has always required TLS. A rare spelling of a mode counts as none. */
   private void checkLogin() {
     boolean sendsPassword =
         uses("smtp")
-            && notifications.has("SPRING_MAIL_USERNAME")
+            && (notifications.has("SPRING_MAIL_USERNAME")
+                || notifications.has("SPRING_MAIL_PASSWORD"))
             && !notifications.has("EMAIL_SMTP_OAUTH2_TOKEN_URI")
             && RequiredTls.forLogin(notifications.get("SPRING_MAIL_HOST"));
     boolean statesTls =
@@ -120,6 +134,37 @@ final class SettingsCheck {
     }
   }
 
+  /** Older versions went on sending while order-service rejected that key. */
+  private void checkOwnKey() {
+    if (!notifications.is("NOTIFICATION_ORDERS_TOKENFILE", "/run/secrets/orders-key")
+        || notifications.has("NOTIFICATION_ORDERS_OAUTH2_TOKENURI")
+        || importsSettings(orders)) {
+      return;
+    }
+    String secret = folder.read("secrets/orders-key").strip();
+    String hash = ApiKey.hashOf(secret);
+    if (secret.startsWith("kabar_") && !orders.mentions(hash.substring("sha256:".length()))) {
+      offer(
+          orders,
+          "All emails would wait, because order-service does not accept the key in secrets/orders-key",
+          "ORDERS_ACCESS_KEYS_NOTIFICATIONS_HASHES="
+              + hash
+              + " # or put an accepted key into that file");
+    }
+  }
+
+  private Optional<String> uncheckedImports() {
+    return Optional.of(
+            "This check cannot read imported settings. If they name the shop's database or the login at the mail server, follow \"Settings to add\" in UPGRADING.md, or emails may wait.")
+        .filter(_ -> importsSettings(orders) || importsSettings(notifications));
+  }
+
+  private static boolean importsSettings(ServiceSettings settings) {
+    return Stream.of(
+            "SPRING_CONFIG_IMPORT", "SPRING_CONFIG_ADDITIONAL_LOCATION", "SPRING_APPLICATION_JSON")
+        .anyMatch(settings::has);
+  }
+
   private Optional<String> howToKeepIdempotencyKeys() {
     boolean stated =
         notifications.has("EMAIL_HTTP_IDEMPOTENT_URL")
@@ -130,8 +175,15 @@ final class SettingsCheck {
         .filter(_ -> uses("http") && !stated)
         .map(
             url ->
-                "The provider http no longer assumes idempotency keys, so an email whose response is lost waits for an operator. If your endpoint honors Idempotency-Key, add this line to notification-service.env, and apply it with `docker compose up -d --wait` once this release runs:%n  %s"
-                    .formatted(line("EMAIL_HTTP_IDEMPOTENT_URL", url.getValue())));
+                "The provider http no longer assumes idempotency keys, so an email whose response is lost waits for an operator. If your endpoint honors Idempotency-Key, add this line to notification-service.env, and apply it with `docker compose up -d --wait`:%n  %s"
+                    .formatted(lineWith("EMAIL_HTTP_IDEMPOTENT_URL", url, "")));
+  }
+
+  /** A URL with a password is not printed. Compose fills in an earlier variable of an env file. */
+  private static String lineWith(String name, Map.Entry<String, String> url, String suffix) {
+    return url.getValue().matches("(?i).*(password=|@).*")
+        ? "%s=\"${%s}%s\"".formatted(name, url.getKey(), suffix)
+        : line(name, url.getValue() + suffix);
   }
 
   private boolean uses(String provider) {

@@ -41,7 +41,11 @@ class ServerBackupTest {
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(BackupFile.open(file).ownersFiles())
         .containsExactly(
-            ".env", "order-service.env", "secrets/orders-key", "templates/receipt/en/subject.txt");
+            ".env",
+            "notification-service.env",
+            "order-service.env",
+            "secrets/orders-key",
+            "templates/receipt/en/subject.txt");
   }
 
   @Test

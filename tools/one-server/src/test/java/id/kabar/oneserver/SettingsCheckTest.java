@@ -32,6 +32,7 @@ class SettingsCheckTest {
   void createServer() throws IOException {
     server = new GivenServer(root);
     server.folder.install(server.release("0.11.0"));
+    server.folder.write("secrets/orders-key", "kabar_rotated\n", ServerFolder.READABLE);
   }
 
   @ParameterizedTest
@@ -44,6 +45,8 @@ class SettingsCheckTest {
         REMOTE_SHOP + " | /shop?sslmode=prefer",
         "ORDERS_SHOPOUTBOX_URL=jdbc:mysql://10.0.0.5/shop?a=b | ORDERS_SHOPOUTBOX_URL=\"jdbc:mysql://10.0.0.5/shop?a=b&sslMode=disable\"",
         LOGIN + "| STARTTLS_REQUIRED=false",
+        LOGIN + "SPRING_MAIL_USERNAME= SPRING_MAIL_PASSWORD=a | STARTTLS_REQUIRED=false",
+        "NOTIFICATION_ORDERS_TOKENFILE=/run/secrets/orders-key | _NOTIFICATIONS_HASHES=sha256:",
         LOGIN + SMTP + "STARTTLS_ENABLE=true | STARTTLS_REQUIRED=true",
         LOGIN + "EMAIL_PROVIDER=ses EMAIL_FALLBACK_PROVIDER=smtp | STARTTLS_REQUIRED=true"
       })
@@ -113,6 +116,25 @@ class SettingsCheckTest {
 
     add(server.folder, "EMAIL_FROM=");
     assertThatThrownBy(() -> check("0.11.0")).hasMessageEndingWith(line);
+  }
+
+  @Test
+  void printsNoPasswordOfAUrl() {
+    add(server.folder, REMOTE_SHOP + "?sslpassword=hidden", "EMAIL_URL=https://a:hidden@b.example");
+
+    assertThatThrownBy(() -> check("0.11.0"))
+        .hasMessageContaining(
+            "ORDERS_SHOP_OUTBOX_URL=\"${ORDERS_SHOP_OUTBOX_URL}&sslmode=require\"")
+        .hasMessageContaining("EMAIL_HTTP_IDEMPOTENT_URL=\"${EMAIL_URL}\"")
+        .hasMessageNotContaining("hidden");
+  }
+
+  @Test
+  void saysThatImportedSettingsAreUnchecked() {
+    add(server.folder, "SPRING_CONFIG_IMPORT=configtree:/run/secrets/");
+
+    assertThat(check("0.11.0").orElseThrow()).contains("cannot read imported settings");
+    assertThat(check("0.12.0")).isEmpty();
   }
 
   @Test

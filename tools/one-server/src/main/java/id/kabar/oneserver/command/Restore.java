@@ -104,24 +104,29 @@ public final class Restore implements Callable<Integer> {
   private int recover(ServerRestore restore) {
     RestoreRecovery recovery = restore.recovery(shopRestored);
     boolean recovered = recovery.await(RECONCILIATION_TIMEOUT);
-    boolean held =
-        recovered && (pause || (confirmed && !continued && recovery.hadUncheckedPeriod()));
+    boolean forced = confirmed && continued;
+    boolean held = pause || (recovered && confirmed && !forced && recovery.hadUncheckedPeriod());
     Runnable backUp = () -> new ServerBackup(restore.folder()).run(null);
-    if (held) {
+    if (recovered && held) {
       recovery.printFirstSteps();
-    } else if (recovered
+    } else if (!held
+        && (recovered || forced)
         && recovery.finish(confirmed ? null : Restore::ask, nothingRepeated, backUp)) {
       restore.end();
-      return 0;
+      return recovered ? 0 : 1;
     }
     Terminal.caution(
-        "The pause stays. To finish, run `./kabar restore %s %s--continue`. %s",
+        "The pause stays. To finish, run `./kabar restore %s %s--continue%s`.",
         Programs.quoted(file.toString()),
         confirmed ? "--yes " : "",
-        recovered
-            ? "If the shop has repeated no report, add --nothing-repeated."
-            : "If the shop's database is gone, first remove ORDERS_SHOP_OUTBOX_URL from the settings. If reconciliation is off, run `./kabar notifications resume --reason TEXT` instead.");
-    return held ? 0 : 1;
+        nothingRepeated ? " --nothing-repeated" : "");
+    if (!recovered) {
+      Terminal.caution(
+          "If the shop's database is gone, first remove ORDERS_SHOP_OUTBOX_URL from the settings. With --yes --continue, sending resumes even if recovery has not finished.");
+    } else if (!nothingRepeated) {
+      Terminal.caution("If the shop has repeated no report, add --nothing-repeated.");
+    }
+    return recovered && held ? 0 : 1;
   }
 
   private static String ask(String prompt) {

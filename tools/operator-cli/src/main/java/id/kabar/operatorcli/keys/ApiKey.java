@@ -59,6 +59,11 @@ public record ApiKey(String name, List<String> scopes, String secret) {
   }
 
   String hash() {
+    return hashOf(secret);
+  }
+
+  /** The form in which the settings of order-service name a key. */
+  public static String hashOf(String secret) {
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(secret.getBytes(UTF_8));
       return "sha256:" + HexFormat.of().formatHex(digest);
