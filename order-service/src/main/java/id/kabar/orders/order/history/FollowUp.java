@@ -19,10 +19,6 @@ import org.springframework.data.domain.Persistable;
 @MappedSuperclass
 abstract class FollowUp implements Persistable<UUID> {
 
-  /** Follows the name of a table, and selects its rows as {@code r}. */
-  static final String OF_ORDER_WITHOUT_DETAILS =
-      " t, json_populate_record(t, '{\"details\": null}') r where t.order_id = :orderId";
-
   @Id UUID eventId;
   UUID orderId;
   String reference;

@@ -15,6 +15,6 @@ interface Refunds extends Repository<Refund, UUID> {
 
   Optional<Refund> findByOrderIdAndEventId(UUID orderId, UUID eventId);
 
-  @NativeQuery("select r.* from refund" + FollowUp.OF_ORDER_WITHOUT_DETAILS)
+  @NativeQuery(FollowUpSql.REFUNDS)
   List<Refund> findWithoutDetails(UUID orderId);
 }

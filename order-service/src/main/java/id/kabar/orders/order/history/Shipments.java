@@ -15,6 +15,6 @@ interface Shipments extends Repository<Shipment, UUID> {
 
   Optional<Shipment> findByOrderIdAndEventId(UUID orderId, UUID eventId);
 
-  @NativeQuery("select r.* from shipment" + FollowUp.OF_ORDER_WITHOUT_DETAILS)
+  @NativeQuery(FollowUpSql.SHIPMENTS)
   List<Shipment> findWithoutDetails(UUID orderId);
 }

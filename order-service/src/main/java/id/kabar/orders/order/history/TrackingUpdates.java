@@ -15,6 +15,6 @@ interface TrackingUpdates extends Repository<TrackingUpdate, UUID> {
 
   Optional<TrackingUpdate> findByOrderIdAndEventId(UUID orderId, UUID eventId);
 
-  @NativeQuery("select r.* from tracking_update" + FollowUp.OF_ORDER_WITHOUT_DETAILS)
+  @NativeQuery(FollowUpSql.TRACKING_UPDATES)
   List<TrackingUpdate> findWithoutDetails(UUID orderId);
 }
