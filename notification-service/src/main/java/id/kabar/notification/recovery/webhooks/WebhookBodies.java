@@ -3,6 +3,7 @@ package id.kabar.notification.recovery.webhooks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,47 +21,51 @@ final class WebhookBodies {
   static final int MAX_LARGE_BODIES = 8;
 
   private final Semaphore permits = new Semaphore(MAX_LARGE_BODIES, true);
-  private final Duration timeout;
+  private final Duration maxWait;
+  private final Duration maxUpload;
 
   /**
-   * @param timeout for the wait for a permit, and again for the upload that holds it
+   * Creates the permits.
+   *
+   * @param maxWait for a permit
+   * @param maxUpload for the start of a body, and again for its rest
    */
-  WebhookBodies(Duration timeout) {
-    this.timeout = timeout;
+  WebhookBodies(Duration maxWait, Duration maxUpload) {
+    this.maxWait = maxWait;
+    this.maxUpload = maxUpload;
   }
 
   /** Passes a body to its handler; of a body above the limit, only enough to show that. */
   void read(InputStream body, int limit, Consumer<byte[]> handler)
       throws IOException, InterruptedException, TimeoutException {
-    byte[] start = body.readNBytes(SMALL_BYTES + 1);
-    if (start.length <= SMALL_BYTES) {
-      handler.accept(start);
+    var whole = new ByteArrayOutputStream();
+    readBeyond(SMALL_BYTES, body, whole);
+    if (whole.size() <= SMALL_BYTES) {
+      handler.accept(whole.toByteArray());
       return;
     }
-    if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+    if (!permits.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException("Too many large requests are in progress.");
     }
     try {
-      handler.accept(withRest(start, body, limit));
+      readBeyond(limit, body, whole);
+      handler.accept(whole.toByteArray());
     } finally {
       permits.release();
     }
   }
 
-  /** The buffer holds the start of the body. */
-  private byte[] withRest(byte[] buffer, InputStream rest, int limit)
-      throws IOException, TimeoutException {
+  /** Reads until the body ends or exceeds the limit. */
+  private void readBeyond(int limit, InputStream body, ByteArrayOutputStream whole)
+      throws IOException {
     long begun = System.nanoTime();
-    var whole = new ByteArrayOutputStream();
-    for (int count = buffer.length; count >= 0; count = rest.read(buffer)) {
+    byte[] buffer = new byte[4096];
+    int count;
+    while (whole.size() <= limit && (count = body.read(buffer)) >= 0) {
+      if (System.nanoTime() - begun > maxUpload.toNanos()) {
+        throw new SocketTimeoutException();
+      }
       whole.write(buffer, 0, count);
-      if (whole.size() > limit) {
-        break;
-      }
-      if (System.nanoTime() - begun > timeout.toNanos()) {
-        throw new TimeoutException("The body arrives too slowly.");
-      }
     }
-    return whole.toByteArray();
   }
 }

@@ -33,7 +33,8 @@ class WebhookController {
   private final ReportReaders readers;
   private final DeliveryReports reports;
   private final MeterRegistry meters;
-  private final WebhookBodies bodies = new WebhookBodies(Duration.ofSeconds(10));
+  private final WebhookBodies bodies =
+      new WebhookBodies(Duration.ofSeconds(10), Duration.ofSeconds(10));
 
   /** The port is public, so only the first of a series of rejections is logged. */
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
@@ -74,7 +75,7 @@ class WebhookController {
       Thread.currentThread().interrupt();
       throw overloaded(provider, "The service is stopping. Retry later.");
     } catch (IOException e) {
-      throw rejected(provider, HttpStatus.BAD_REQUEST, "bad-request", "The body is incomplete.");
+      throw overloaded(provider, "The body is incomplete, or arrives too slowly. Retry later.");
     }
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.ByteArrayInputStream;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +23,10 @@ import org.springframework.test.util.ReflectionTestUtils;
 class WebhookBodiesTest {
 
   private static final int LIMIT = 100_000;
+  private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final List<byte[]> handled = new ArrayList<>();
-  private final WebhookBodies bodies = new WebhookBodies(Duration.ofMinutes(1));
+  private final WebhookBodies bodies = new WebhookBodies(MINUTE, MINUTE);
 
   @ParameterizedTest
   @ValueSource(ints = {0, SMALL_BYTES, SMALL_BYTES + 1, LIMIT})
@@ -46,7 +48,7 @@ class WebhookBodiesTest {
 
   @Test
   void onlyALargeBodyNeedsAPermit() throws Exception {
-    var busy = new WebhookBodies(Duration.ZERO);
+    var busy = new WebhookBodies(Duration.ZERO, MINUTE);
     permitsOf(busy).drainPermits();
 
     read(busy, SMALL_BYTES, handled::add);
@@ -73,13 +75,14 @@ class WebhookBodiesTest {
     assertThat(permitsOf(bodies).availablePermits()).isEqualTo(MAX_LARGE_BODIES);
   }
 
-  @Test
-  void slowUploadLosesItsPermit() {
-    var expired = new WebhookBodies(Duration.ofNanos(-1));
+  @ParameterizedTest
+  @ValueSource(ints = {1, LIMIT})
+  void slowUploadEndsWhateverItsSize(int size) {
+    var expired = new WebhookBodies(MINUTE, Duration.ofNanos(-1));
 
-    assertThatExceptionOfType(TimeoutException.class)
-        .isThrownBy(() -> read(expired, LIMIT, handled::add))
-        .withMessageContaining("too slowly");
+    assertThatExceptionOfType(SocketTimeoutException.class)
+        .isThrownBy(() -> read(expired, size, handled::add));
+
     assertThat(permitsOf(expired).availablePermits()).isEqualTo(MAX_LARGE_BODIES);
   }
 
