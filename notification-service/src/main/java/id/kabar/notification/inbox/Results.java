@@ -84,8 +84,8 @@ public class Results {
 
   /**
    * The same in the commit of a query, whose rows it returns. The results come first, because a
-   * recovery also locks the inbox before the checkpoint. The next claim or poll finds the emails
-   * that this makes due.
+   * recovery also locks the inbox before the checkpoint. Only the query returns rows, so each
+   * result's own lane counts as woken.
    */
   <T> List<T> markSentAndQuery(
       List<Sent> results, String sql, Map<String, ?> parameters, RowMapper<T> mapper) {
@@ -95,6 +95,7 @@ public class Results {
     Map<String, Object> all = new HashMap<>(parameters);
     all.putAll(parametersOf(results));
     List<T> rows = statements.query(List.of(MARK_SENT, WAKE_NEXT, sql), all, mapper);
+    results.forEach(each -> woken.add(each.email().lane()));
     metrics.finished();
     return rows;
   }

@@ -116,8 +116,8 @@ class OrderingIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"SENT, true", "SENT_WITH_NEXT_MARK, false", "ERASED, true", "REJECTED, true"})
-  void resultThatEndsAnEmailMakesOnlyTheNextOneDue(String result, boolean wakesLoop) {
+  @ValueSource(strings = {"SENT", "SENT_WITH_NEXT_MARK", "ERASED", "REJECTED"})
+  void resultThatEndsAnEmailMakesOnlyTheNextOneDue(String result) {
     ClaimedEmail first = givenPostponedBehindReceipt(refundAfter(refund), refund);
 
     switch (result) {
@@ -131,8 +131,7 @@ class OrderingIT {
     }
 
     assertThat(dueEmails()).containsExactly(id(refund).toString());
-    assertThat(store.claims.takeWokenLanes())
-        .isEqualTo(wakesLoop ? List.of(Lane.SMALL) : List.of());
+    assertThat(store.claims.takeWokenLanes()).containsExactly(Lane.SMALL);
     assertThat(store.claims.takeWokenLanes()).isEmpty();
   }
 
