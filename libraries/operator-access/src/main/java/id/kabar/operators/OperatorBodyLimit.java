@@ -22,7 +22,6 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAd
 @ControllerAdvice
 public final class OperatorBodyLimit extends RequestBodyAdviceAdapter {
 
-  /** The same as Tomcat's limit for forms. */
   private static final int MAX_BYTES = 2 * 1024 * 1024;
 
   private record Buffered(HttpHeaders getHeaders, InputStream getBody)

@@ -29,6 +29,8 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Turns an event into the emails to enqueue: the customer's, and the shop's copies. */
 @Component
@@ -62,7 +64,11 @@ public class NewEmails {
       try {
         String type = StoredHeaders.text(record.headers(), StoredHeaders.TYPE);
         Envelope event = kinds.read(type, record.value());
-        arrivals.add(new Arrival(event, StoredEvent.of(event.data()), record));
+        StoredEvent fields = StoredEvent.of(event.data());
+        if (fields.json() instanceof ObjectNode json) {
+          json.removeIf(JsonNode::isContainer); // a poll's trees would take 30 times its bytes
+        }
+        arrivals.add(new Arrival(event, fields, record));
       } catch (UnreadableRecord e) {
         unreadable.accept(record, e);
       }

@@ -150,7 +150,7 @@ public class OrderService {
       return EventJson.write(listed.data());
     }
     String path = "/orders/{order}/events?sequence=" + listed.stored().sequence();
-    return get(OrderActivity.class, TIMEOUT, path, order).events().stream()
+    return get(OrderActivity.class, RESEND_TIMEOUT, path, order).events().stream()
         .filter(each -> Objects.equals(each.eventId(), listed.eventId()))
         .findFirst()
         .map(each -> EventJson.write(each.data()))

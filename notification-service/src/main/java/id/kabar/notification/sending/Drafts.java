@@ -53,12 +53,14 @@ class Drafts {
   }
 
   /**
-   * Returns null if the email will not wait, or the provider has many permits.
+   * Returns null if the email will not wait, the provider has many permits, or the event is large.
    *
    * @param claimed how many emails compete for the route's permits
    */
   @Nullable Draft composeAhead(ClaimedEmail email, Route route, int claimed) {
-    if (claimed <= route.limit() || route.provider().supportsIdempotencyKeys()) {
+    if (claimed <= route.limit()
+        || route.provider().supportsIdempotencyKeys()
+        || email.envelope().data().length > EmailPreparer.SMALL_EVENT_BYTES) {
       return null;
     }
     long startedAt = System.nanoTime();

@@ -3,6 +3,7 @@ package id.kabar.notification.sending;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.Content;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.orderservice.attachment.Download;
@@ -20,6 +21,8 @@ import id.kabar.notification.sending.Preparation.Ready;
 import id.kabar.notification.sending.state.Route;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -27,6 +30,15 @@ import org.springframework.stereotype.Component;
 /** Composes an email, attaches its files, and checks that the provider can send all of it. */
 @Component
 class EmailPreparer {
+
+  /**
+   * As a tree, an event takes up to 30 times its bytes. Every email in flight may hold one this
+   * large.
+   */
+  static final int SMALL_EVENT_BYTES = 8 * 1024;
+
+  /** The bytes of the larger events that are parsed at once. */
+  private final Semaphore parsedBytes = new Semaphore(EventJson.MAX_BYTES, true);
 
   private final EmailComposer composer;
   private final Drafts drafts;
@@ -51,6 +63,31 @@ class EmailPreparer {
   }
 
   Preparation prepare(ClaimedEmail email, Route route, @Nullable Draft draft) {
+    int bytes = Math.min(email.envelope().data().length, EventJson.MAX_BYTES);
+    if (bytes <= SMALL_EVENT_BYTES) {
+      return compose(email, route, draft);
+    }
+    if (!reserve(bytes)) {
+      return new Ended(Outcomes.notCalled(email));
+    }
+    try {
+      return compose(email, route, draft);
+    } finally {
+      parsedBytes.release(bytes);
+    }
+  }
+
+  /** Waits briefly, because the email's claim must not expire. */
+  private boolean reserve(int bytes) {
+    try {
+      return parsedBytes.tryAcquire(bytes, 1, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private Preparation compose(ClaimedEmail email, Route route, @Nullable Draft draft) {
     ParsedEvent event = draft == null ? ParsedEvent.of(email.envelope()) : draft.event();
     try {
       Optional<Outgoing> content =

@@ -409,6 +409,30 @@ class EmailSenderTest {
   }
 
   @Test
+  void largeEventWaitsWhileAnotherIsComposed() {
+    Routes routes = routes("ses", accepting);
+    EmailSender sender = sender(routes);
+    String field = "\"note\":\"" + "x".repeat(600_000) + "\"";
+    ClaimedEmail first = GivenEmails.requested(field, false, Lane.LARGE);
+    ClaimedEmail second = GivenEmails.requested(field, false, Lane.LARGE);
+    List<Result> meanwhile = new ArrayList<>();
+    var email = Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h"));
+    when(composer.compose(any(), any()))
+        .thenAnswer(
+            _ -> {
+              meanwhile.add(sender.send(second, routes.primary(), null));
+              meanwhile.add(sender.send(GivenEmails.claimed(0, null), routes.primary(), null));
+              return email;
+            })
+        .thenAnswer(_ -> email);
+
+    assertThat(sender.send(first, routes.primary(), null)).isInstanceOf(Sent.class);
+
+    assertThat(meanwhile).hasExactlyElementsOfTypes(Retry.class, Sent.class);
+    assertThat(sender.send(second, routes.primary(), null)).isInstanceOf(Sent.class);
+  }
+
+  @Test
   void templateErrorCarriesItsReason() {
     doThrow(new RenderFailed("reworded")).when(composer).compose(any(), any());
 

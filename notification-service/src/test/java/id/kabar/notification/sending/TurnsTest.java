@@ -2,12 +2,14 @@ package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.event.Envelope;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,7 +103,8 @@ class TurnsTest {
     @Override
     public List<ClaimedEmail> claim(Lane lane, int limit) {
       int capacity = Math.min(permits - inFlight.size(), limits.room(lane, permits));
-      var email = new ClaimedEmail(null, "", Map.of(), 0, null, probing, false, lane, 1L, 0, null);
+      var event = new Envelope(new UUID(0, 0), new UUID(0, 0), "", new byte[0]);
+      var email = new ClaimedEmail(event, "", Map.of(), 0, null, probing, false, lane, 1L, 0, null);
       var claimed = Collections.nCopies(hasDueEmails(lane) ? Math.min(limit, capacity) : 0, email);
       claimed.forEach(limits::onClaimed);
       inFlight.addAll(claimed);

@@ -236,6 +236,22 @@ class InputLimitsIT {
     awaitEmails(64);
   }
 
+  /**
+   * Empty objects make the largest tree. The provider is slow, so that many emails are in flight.
+   */
+  @ParameterizedTest(name = "{0} KiB")
+  @CsvSource({"31, 400", "195, 200", "1000, 40"})
+  @Order(3)
+  void eventsOfManySmallValues(int kibibytes, int count) throws Exception {
+    kabar.provider().breaks("{\"mode\": \"delay\", \"delayMillis\": 200}");
+    kabar.stop(NOTIFICATION);
+    publishPayments(
+        count, 1, "\"data\": {\"rows\": [" + "{},".repeat(kibibytes * KIB / 3) + "{}]}");
+    kabar.start(NOTIFICATION);
+
+    awaitEmails(count);
+  }
+
   @ParameterizedTest(name = "{0} rows")
   @ValueSource(ints = {633, 1_300})
   @Order(4)
@@ -288,6 +304,27 @@ class InputLimitsIT {
             .toList();
 
     assertThat(statuses(burst)).isEqualTo(Map.of(200, 1_000L));
+  }
+
+  /** They wait together, so that each has been postponed behind the one before it. */
+  @Test
+  @Order(6)
+  void orderWith100Parcels() {
+    support().post("/provider/pause", Map.of("reason", "a backlog"));
+    List<?> items = List.of(Map.of("name", ITEM, "quantity", 100, "unitAmount", 1));
+    String order = orders().post("/payments", payment(100, items)).required("id").asString();
+    IntStream.range(0, 100)
+        .forEach(
+            n -> orders().post("/orders/" + order + "/shipments", Map.of("reference", "P" + n)));
+    kabar.awaitPublished();
+    support().post("/provider/resume", Map.of("reason", "a backlog"));
+    long begun = System.nanoTime();
+
+    awaitEmails(101);
+
+    Duration took = Duration.ofNanos(System.nanoTime() - begun);
+    notes.add("101 emails in " + took.toMillis() + " ms");
+    assertThat(took).isLessThan(Duration.ofSeconds(15));
   }
 
   /** The first 1,500 parcels list 500 items of their own. */
@@ -401,19 +438,7 @@ class InputLimitsIT {
     try (Admin admin = admin()) {
       admin.createPartitions(Map.of(PAYMENTS, NewPartitions.increaseTo(200))).all().get();
     }
-    try (var producer = producer("none")) {
-      patiently("the partitions").until(() -> producer.partitionsFor(PAYMENTS).size() == 200);
-      for (int i = 0; i < 400; i++) {
-        String event =
-            """
-            {"eventId": "%1$s", "orderId": "%1$s", "customerEmail": "%2$s", "totalAmount": 1, "currency": "EUR",
-             "paidAt": "2026-12-01T10:00:00Z", "note": "%3$s"}"""
-                .formatted(UUID.randomUUID(), customer, "x".repeat(1_040_000));
-        var record = new ProducerRecord<>(PAYMENTS, i % 200, "key", event);
-        record.headers().add("ce_type", "id.kabar.OrderPaid.v1".getBytes(UTF_8));
-        producer.send(record).get();
-      }
-    }
+    publishPayments(400, 200, "\"note\": \"" + "x".repeat(1_040_000) + "\"");
     kabar.start(NOTIFICATION);
 
     awaitEmails(400);
@@ -473,6 +498,24 @@ class InputLimitsIT {
     return patiently("the dead letter")
         .until(() -> detail.query(String.class).list(), found -> !found.isEmpty())
         .getFirst();
+  }
+
+  /** As another producer would, whom the limits of order-service do not bind. */
+  private void publishPayments(int count, int partitions, String field) throws Exception {
+    try (var producer = producer("none")) {
+      patiently("the partitions")
+          .until(() -> producer.partitionsFor(PAYMENTS).size() >= partitions);
+      for (int i = 0; i < count; i++) {
+        String event =
+            """
+            {"eventId": "%1$s", "orderId": "%1$s", "customerEmail": "%2$s", "totalAmount": 1, "currency": "EUR",
+             "paidAt": "2026-12-01T10:00:00Z", %3$s}"""
+                .formatted(UUID.randomUUID(), customer, field);
+        var record = new ProducerRecord<>(PAYMENTS, i % partitions, "key", event);
+        record.headers().add("ce_type", "id.kabar.OrderPaid.v1".getBytes(UTF_8));
+        producer.send(record).get();
+      }
+    }
   }
 
   private void payWhileNothingConsumes(int count, List<?> items) {
