@@ -15,6 +15,7 @@ import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.operations.erasure.GivenErasures;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderServiceClient;
+import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.support.addresses.StoredAddress;
@@ -54,6 +55,8 @@ class QueuePlansIT {
   /** A scan of the smaller inbox alone reads over 1,300 buffers. */
   private static final int MAX_BUFFERS_PER_EMAIL = 60;
 
+  private static final int MAX_BUFFERS_PER_WAKE_UP = 15;
+
   /**
    * The ledger row, the dead letter, their index entries and the check for an erasure take 73 to
    * 75, plus page splits.
@@ -91,6 +94,9 @@ class QueuePlansIT {
     assertThat(buffers.remove("deadLetter"))
         .isBetween(1L, (long) BATCH * MAX_BUFFERS_PER_DEAD_LETTER);
     assertThat(buffers.remove("search for an untried email")).isBetween(1L, 400L * 5);
+    // Each of these results also finds, locks and updates the refund that waits behind its email.
+    assertThat(buffers.remove("markSent"))
+        .isBetween(1L, (long) BATCH * (MAX_BUFFERS_PER_EMAIL + MAX_BUFFERS_PER_WAKE_UP));
     // This claim also postpones the refunds that lie between the receipts.
     assertThat(buffers.remove("claim")).isBetween(1L, 2L * BATCH * MAX_BUFFERS_PER_EMAIL);
     assertThat(buffers)
@@ -493,8 +499,12 @@ class QueuePlansIT {
 
   @Test
   void idleErasuresAndTheCheckOfAnEmailDoNotReadTheErasedOrders() {
-    OrderServiceClient unconfigured = mock();
-    var list = new CorrectedOrders(unconfigured, store.jdbc);
+    OrderServiceClient unreachable =
+        mock(
+            call -> {
+              throw new OrderServiceException(0, "order-service is unreachable");
+            });
+    var list = new CorrectedOrders(unreachable, store.jdbc);
     Runnable reapply = GivenErasures.task(store, list);
     UUID order = nextId();
     Runnable work =

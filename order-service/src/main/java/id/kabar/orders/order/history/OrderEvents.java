@@ -4,6 +4,7 @@ import id.kabar.orders.event.Event;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderEvent;
+import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.order.Orders;
@@ -150,6 +151,16 @@ public class OrderEvents {
   }
 
   private Optional<Event> find(Order order, UUID eventId, UUID defaultPaymentId) {
+    return withDetails(order, eventId)
+        .or(
+            () ->
+                milestones(order, defaultPaymentId).stream()
+                    .filter(it -> it.eventId().equals(eventId))
+                    .findFirst());
+  }
+
+  /** The follow-up with this id, unless it is a milestone. */
+  private Optional<Event> withDetails(Order order, UUID eventId) {
     Optional<Event> found = Optional.empty();
     if (order.hasFollowUps()) {
       found = followUps.refundOrParcel(order, eventId);
@@ -157,11 +168,7 @@ public class OrderEvents {
         found = found.or(() -> source.eventOf(order, eventId));
       }
     }
-    return found.or(
-        () ->
-            milestones(order, defaultPaymentId).stream()
-                .filter(it -> it.eventId().equals(eventId))
-                .findFirst());
+    return found;
   }
 
   /** For a payment whose id was not stored. */
@@ -175,11 +182,13 @@ public class OrderEvents {
     return events;
   }
 
-  private static Optional<OrderEvent> ownEvent(
-      Order order, UUID defaultPaymentId, List<Event> followUps) {
+  /** A cancelled order's last event is its cancellation only if no follow-up has that id. */
+  private Optional<OrderEvent> ownEvent(
+      Order order, UUID defaultPaymentId, List<Event> milestones) {
     return order
         .ownEvent(defaultPaymentId)
-        .filter(own -> followUps.stream().noneMatch(it -> it.eventId().equals(own.eventId())));
+        .filter(own -> milestones.stream().noneMatch(it -> it.eventId().equals(own.eventId())))
+        .filter(own -> own instanceof OrderPaid || withDetails(order, own.eventId()).isEmpty());
   }
 
   private List<Event> storedMilestones(Order order) {
