@@ -43,7 +43,7 @@ final class Restores {
   /** What the latest restored backup had. */
   private long restoredCheckpoint;
 
-  private Set<EmailName> restoredAsFinished;
+  private Set<EmailName> restoredAsFinished = Set.of();
 
   Restores(World world, Shop shop, Entrances entrances, Sender sender, Guarantees guarantees) {
     this.world = world;

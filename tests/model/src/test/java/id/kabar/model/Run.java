@@ -557,6 +557,7 @@ final class Run {
       guarantees.faults.during(
           () -> kills.addAll(sender.sendOrBeKilledBy(killers, step.target() == 1)));
       sender.pass(Duration.ofMinutes(31));
+      sender.verify(); // as every instance does after its start
     }
     for (EmailName email : batch) {
       Guarantee.CRASHES_END.require(

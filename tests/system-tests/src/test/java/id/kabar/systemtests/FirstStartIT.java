@@ -90,6 +90,10 @@ class FirstStartIT {
   static ServerProcess replica(Service service, Map<String, String> settings, Path log) {
     Map<String, String> environment = new HashMap<>(settings);
     environment.put("SERVER_PORT", "0");
+    environment.put("ORDERS_ACCESS_REQUIRED", "false");
+    environment.put("ORDERS_DEFAULT_CURRENCY", "IDR");
+    environment.put("EMAIL_FROM", "no-reply@toko.example");
+    environment.putIfAbsent("NOTIFICATION_ORDERS_URL", "http://127.0.0.1:1");
     if (service == ORDER_SERVICE) { // the other has one port for all
       environment.put("MANAGEMENT_SERVER_PORT", "0");
     }
