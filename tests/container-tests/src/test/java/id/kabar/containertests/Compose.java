@@ -46,7 +46,10 @@ final class Compose implements AutoCloseable {
 
   Compose() {
     settings.putAll(ComposeFile.variables());
-    settings.remove("EMAIL_URL"); // the default selects email-stub
+    settings.remove("ORDERS_DEFAULT_CURRENCY"); // the demo must run with its own defaults
+    settings.remove("EMAIL_FROM");
+    settings.remove("EMAIL_URL"); // these defaults select email-stub
+    settings.remove("EMAIL_HTTP_IDEMPOTENT_URL");
     settings.remove("ORDERS_SHOP_OUTBOX_URL"); // and these the sample database
     settings.remove("ORDERS_SHOP_OUTBOX_USERNAME");
     settings.replaceAll(

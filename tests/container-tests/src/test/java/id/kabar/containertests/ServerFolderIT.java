@@ -35,6 +35,8 @@ class ServerFolderIT {
           "jdbc:mysql://db:3306/shop",
           Question.SUPPORT_USER,
           "sari",
+          Question.HTTP_KEYS,
+          "true",
           Question.SUBNET,
           "");
 
@@ -67,6 +69,8 @@ class ServerFolderIT {
           .as(question.variable())
           .isEqualTo(AWKWARD.replace("$", "$$")); // `config` escapes its output
     }
+    assertThat(services.at("/notification-service/environment/EMAIL_HTTP_IDEMPOTENT_URL"))
+        .isEqualTo(services.requiredAt("/notification-service/environment/EMAIL_URL"));
     for (String service : List.of("order-service", "outbox-relay", "notification-service")) {
       assertThat(services.required(service).required("environment").propertyNames())
           .as(service)
