@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The life of a server, from the release archive to the loss of its disk. Each order has an address
@@ -94,7 +95,8 @@ class OneServerIT extends ServerWithShop {
     enter(Files.createDirectory(home.resolve("new server")));
     assertThat(run("kabar restore '%s'".formatted(backup))).satisfies(failsWith("--yes"));
     assertThat(folder).isEmptyDirectory();
-    restoreAndAccountForEveryEmail(backup, "new");
+    // The second declaration includes the rows that have waited in the table.
+    restoreAndAccountForEveryEmail(backup, "new", "row-outage", "row-after");
 
     if (PROOF) {
       awaitRowsWithOutcomeSent(5);
@@ -172,11 +174,11 @@ class OneServerIT extends ServerWithShop {
   }
 
   /** Follows the steps that the restore prints, and returns its output. */
-  private String restoreAndAccountForEveryEmail(Path backup, String newOrder, String... alsoLost) {
+  private String restoreAndAccountForEveryEmail(Path backup, String newOrder, String... inDoubt) {
     List<String> unknown =
         new ArrayList<>(
             List.of("waiting", "between", "after", "unsent", "row-unsent", "undated", ""));
-    unknown.addAll(List.of(alsoLost));
+    unknown.addAll(List.of(inDoubt));
     String output = kabar("restore --yes '%s'".formatted(backup));
     assertThat(output)
         .contains(
@@ -195,12 +197,15 @@ class OneServerIT extends ServerWithShop {
     eventually()
         .untilAsserted(
             () ->
-                assertThat(
-                        json("dead-letters list --cause OUTCOME_UNKNOWN --state OPEN")
-                            .required("letters")
-                            .valueStream())
+                assertThat(unknownOutcomes())
                     .extracting(letter -> letter.path("orderNumber").asString(""))
                     .containsExactlyInAnyOrderElementsOf(unknown));
+    unknownOutcomes()
+        .filter(letter -> letter.path("orderNumber").asString("").matches("row-(outage|after)"))
+        .forEach(
+            letter ->
+                kabar("dead-letters replay %s --force --reason test".formatted(letter.get("id"))));
+    awaitEmail("row-outage");
     eventually().alias("the shipment of a recovered order").until(() -> emails("row-after") > 1);
     assertThat(json("reconcile --wait 120").at("/balance/waiting").asInt()).isZero();
     assertThat(List.of("undated", "requested")).map(this::emails).containsExactly(1, 1);
@@ -211,6 +216,12 @@ class OneServerIT extends ServerWithShop {
         .map(this::emails)
         .containsExactly(1, 1, 2, 0, 1);
     return output;
+  }
+
+  private Stream<JsonNode> unknownOutcomes() {
+    return json("dead-letters list --cause OUTCOME_UNKNOWN --state OPEN")
+        .required("letters")
+        .valueStream();
   }
 
   private void awaitRowsWithOutcomeSent(int rows) {
