@@ -86,6 +86,7 @@ class OperatorCommandsTest {
           """
           {"gate":"OPEN","manual":"AUTOMATIC"} | Sending is active.
           {"gate":"OPEN","manual":"AUTOMATIC","failures":[]} | Sending is active.
+          {"gate":"OPEN","manual":"AUTOMATIC","orderServiceFailure":"401"} | The provider is available, but emails may wait for order-service. Doctor shows whether all of them do. The latest request failed: 401
           {"gate":"OPEN","manual":"AUTOMATIC","failures":["It fails: {gate} 5%","So does this"]} | Sending is not suspended, but these failures persist: / It fails: {gate} 5% / So does this
           {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"a move","failures":["It fails"]} | Sending is paused by dewi: a move / It fails
           {"gate":"OPEN","verifyingLedger":true,"failures":["It fails"]} | Sending is suspended until the ledger is verified. / It fails

@@ -45,7 +45,7 @@ enum Alert {
   ORDER_SERVICE_UNAVAILABLE(
       5,
       "Requests to order-service fail",
-      "Check that order-service and its database are running.",
+      "Check that order-service and its database are running, and that it accepts notification-service's key.",
       "Emails no longer wait for order-service"),
   EMAILS_EXPIRED(
       1,

@@ -151,7 +151,7 @@ public final class Notifications {
 
   private static String active(JsonNode provider) {
     if (provider.path("orderServiceFailure").isString()) {
-      return "The provider is available, but reconciliation and emails that need a customer lookup are blocked: {orderServiceFailure}";
+      return "The provider is available, but emails may wait for order-service. Doctor shows whether all of them do. The latest request failed: {orderServiceFailure}";
     }
     return provider.path("failures").isEmpty()
         ? "Sending is active."
