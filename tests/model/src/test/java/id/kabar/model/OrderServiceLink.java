@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.springframework.http.HttpMethod;
@@ -58,7 +59,12 @@ final class OrderServiceLink implements ClientHttpRequestFactory {
         if (refuses) {
           return new MockClientHttpResponse(new byte[0], 401);
         }
-        MockHttpServletResponse served = orderService.exchange(method, uri, getBodyAsBytes());
+        // On another thread, so that order-service does not see the caller's transaction.
+        MockHttpServletResponse served =
+            CompletableFuture.supplyAsync(
+                    () -> orderService.exchange(method, uri, getBodyAsBytes()),
+                    Thread::startVirtualThread)
+                .join();
         var response =
             new MockClientHttpResponse(served.getContentAsByteArray(), served.getStatus());
         served
