@@ -57,8 +57,11 @@ public class OrderCancellations {
     if (order.isCancelled()) {
       order.changes().noteCancellation(request.revision(), clock.instant());
       Recorded<Order> repeated = repeatedCancellation(order, report);
-      return order.changes().precedesPayment(request.revision())
-          ? repeated.outdated(order)
+      if (order.changes().precedesPayment(request.revision())) {
+        return repeated.outdated(order);
+      }
+      return order.wasPaidAfter(request, report.origin())
+          ? repeated.ignoring("cancelledAt", BEFORE_PAYMENT)
           : repeated;
     }
     if (order.isOutdated(request)) {
