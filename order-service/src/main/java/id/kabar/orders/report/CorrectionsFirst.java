@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.ErrorResponseException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Applies corrections ahead of their turn, so that no event has the replaced address. At its own
@@ -68,8 +69,7 @@ record CorrectionsFirst(
       Supplier<Recorded<?>> useCase,
       List<RelatedRow> related) {
     // Lost corrections are repeated after the lost rows, which may already name their addresses.
-    List<EmailAddress> lost =
-        own.recovered() && number != null ? lostAddressesOf(number) : List.of();
+    List<JsonNode> lost = own.recovered() && number != null ? lostCorrectionsOf(number) : List.of();
     if (related.isEmpty() && lost.isEmpty()) {
       return useCase.get();
     }
@@ -78,20 +78,25 @@ record CorrectionsFirst(
       payments.placeIfAbsent(order.toNewOrder(), own, null);
       named.add(order.customerEmail());
     }
-    lost.forEach(address -> corrections.addLostAddress(requireNonNull(number), address));
+    addressesOf(lost).forEach(it -> corrections.addLostAddress(requireNonNull(number), it));
     applyWaiting(own, related, named);
     Recorded<?> result = useCase.get();
     if (result.created() && !(request instanceof CorrectAddress)) {
-      related.forEach(this::requireResolved);
+      related.stream().filter(row -> !isSuperseded(row, lost)).forEach(this::requireResolved);
     }
     return result;
   }
 
-  /** The addresses of an order's lost corrections, or the digests that have replaced them. */
-  private List<EmailAddress> lostAddressesOf(String number) {
+  private List<JsonNode> lostCorrectionsOf(String number) {
     return recovery
         .lostChanges(ChangeType.CORRECTION, number)
         .filter(it -> number.equals(it.path("orderNumber").stringValue("")))
+        .toList();
+  }
+
+  /** The addresses of lost corrections, or the digests that have replaced them. */
+  private static List<EmailAddress> addressesOf(List<JsonNode> lost) {
+    return lost.stream()
         .flatMap(
             it ->
                 Stream.concat(
@@ -201,6 +206,17 @@ record CorrectionsFirst(
     return bodies
         .read(requireNonNullElse(row.payload().get(), new byte[0]), type, "orderNumber")
         .request();
+  }
+
+  /** Emails wait until such a lost correction is repeated, which then resolves the row. */
+  private boolean isSuperseded(RelatedRow row, List<JsonNode> lost) {
+    return lost.stream()
+        .map(
+            it ->
+                new RowPosition(
+                    it.hasNonNull("rowId") ? it.path("rowId").asLong() : null,
+                    it.path("createdMs").asLong(0)))
+        .anyMatch(position -> corrections.supersedes(position, row.key()));
   }
 
   private void requireResolved(RelatedRow row) {

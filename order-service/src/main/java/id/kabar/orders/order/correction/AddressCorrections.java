@@ -33,6 +33,9 @@ interface AddressCorrections extends Repository<AddressCorrection, Long> {
   @NativeQuery(CorrectionSql.CORRECTION_IS_OUTRANKED)
   boolean isOutranked(String number, String rowKey);
 
+  @NativeQuery(CorrectionSql.ROW_IS_LATER)
+  boolean isLater(String rowKey, @Nullable Long id, long createdMs);
+
   /** The position of the order's latest correction, in the form of a row's key. */
   @NativeQuery(CorrectionSql.POSITION)
   Optional<String> position(String number);

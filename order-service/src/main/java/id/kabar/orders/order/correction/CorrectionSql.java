@@ -19,6 +19,9 @@ final class CorrectionSql {
 
   static final String CORRECTION_IS_OUTRANKED = "select correction_is_outranked(:number, :rowKey)";
 
+  static final String ROW_IS_LATER =
+      "select is_later(p[2], p[1], cast(:id as bigint), :createdMs) from row_position(:rowKey) p";
+
   static final String POSITION =
       """
       select coalesce(row_id, 0) || '@' || created_ms

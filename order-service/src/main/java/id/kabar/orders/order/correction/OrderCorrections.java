@@ -187,6 +187,11 @@ public class OrderCorrections {
     return corrections.isResolved(orderNumber, rowKey.stored());
   }
 
+  /** Whether a correction at this position supersedes the row's. */
+  public boolean supersedes(RowPosition position, RowKey rowKey) {
+    return !corrections.isLater(rowKey.stored(), position.id(), position.createdMs());
+  }
+
   /** The corrections of an order, oldest first. */
   @Transactional(readOnly = true)
   public List<AddressCorrection> of(UUID orderId) {
