@@ -78,7 +78,7 @@ public final class RowOutcomeSql {
       """;
 
   public static final String PAGE =
-      "select id, left(outcome, 99) as text from kabar_outbox where id > :after order by id limit "
+      "select id, EPOCH_MS[created_at] as created_ms, left(outcome, 99) as text from kabar_outbox where id > :after order by id limit "
           + BATCH;
 
   private RowOutcomeSql() {}

@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox;
 
+import id.kabar.orders.origin.RowKey;
 import id.kabar.orders.recovery.RowOutcomeSql;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
@@ -31,6 +32,7 @@ public class RowOutcomes {
   private static final String KIND = "(sent|failed|discarded|erased)";
   private static final String ID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
   private static final String REASON = "[A-Z_]{1,50}";
+  private static final String ATTENTION = "attention " + ID + " " + REASON;
 
   public record EmailOutcome(
       @NotNull @Pattern(regexp = ID, message = "must be a UUID") String eventId,
@@ -57,7 +59,7 @@ public class RowOutcomes {
       long createdMs,
       String version) {}
 
-  private record Cell(long id, @Nullable String text) {}
+  private record Cell(long id, long createdMs, @Nullable String text) {}
 
   private final ShopOutbox outbox;
   private final JdbcClient jdbc;
@@ -159,12 +161,19 @@ public class RowOutcomes {
                 outbox.findOutcomeColumn(shop)
                     ? shop.sql(RowOutcomeSql.PAGE).param("after", after).query(Cell.class).list()
                     : List.of());
+    rows.forEach(this::keepUnfinished);
     return new OutcomePage(
         words(rows, KIND + " " + ID).map(it -> new EmailOutcome(it[1], it[0])).toList(),
-        words(rows, "attention " + ID + " " + REASON)
-            .map(it -> new EmailAttention(it[1], it[2]))
-            .toList(),
+        words(rows, ATTENTION).map(it -> new EmailAttention(it[1], it[2])).toList(),
         rows.isEmpty() ? null : rows.getLast().id());
+  }
+
+  /** An erased row is not recovered after a restore, but must still get its final outcome. */
+  private void keepUnfinished(Cell row) {
+    String key = new RowKey(row.id(), row.createdMs()).stored();
+    words(List.of(row), ATTENTION)
+        .forEach(
+            it -> jdbc.sql(RowOutcomeSql.ADD_ROW).params(UUID.fromString(it[1]), key).update());
   }
 
   private static Stream<String[]> words(List<Cell> rows, String pattern) {
