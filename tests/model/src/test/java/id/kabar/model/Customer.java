@@ -144,9 +144,10 @@ final class Customer {
         .anyMatch(each -> each.carriesOrder() && !each.address().equals(correction.address()));
   }
 
-  /** The same, or a restore has lost the latest correction or an erasure. */
+  /** The same, or a restore has lost its dismissal, the latest correction or an erasure. */
   boolean isAddressInDoubt() {
     return hasOpenCorrection()
+        || reports.stream().anyMatch(each -> each.dismissalLost)
         || reports.reversed().stream()
             .filter(each -> each.is(Report.Type.CORRECTION, Report.Type.ERASURE))
             .takeWhile(each -> !each.inKabar)

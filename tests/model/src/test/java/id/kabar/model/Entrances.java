@@ -191,6 +191,18 @@ final class Entrances {
         .single();
   }
 
+  /** A dismissal deletes the row. */
+  boolean isDismissed(Report report) {
+    return report.state == State.ABANDONED
+        && world
+            .shopDatabase
+            .jdbc()
+            .sql("select not exists (select from kabar_outbox where id = ?)")
+            .param(report.row)
+            .query(Boolean.class)
+            .single();
+  }
+
   /** The reader applies the rows that are due. */
   void readTable() {
     readTable(Runnable::run);

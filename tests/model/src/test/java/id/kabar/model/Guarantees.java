@@ -48,6 +48,8 @@ final class Guarantees {
 
   void checkAfterStep() {
     world.finalStates.check();
+    Guarantee.NO_ERROR.require(
+        world.link.serverErrors.isEmpty(), () -> "500 for " + world.link.serverErrors);
     List<Message> accepted = world.provider.accepted();
     for (Message message : accepted.subList(checked, accepted.size())) {
       Report report = shop.reportOf(message.email());

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestFactory;
@@ -27,6 +29,9 @@ final class OrderServiceLink implements ClientHttpRequestFactory {
 
   /** Whether order-service rejects the credentials of notification-service. */
   volatile boolean refuses;
+
+  /** The requests that order-service has failed with 500, which the client takes for an outage. */
+  final List<String> serverErrors = new CopyOnWriteArrayList<>();
 
   OrderServiceLink(SteppedService orderService) {
     this.orderService = orderService;
@@ -65,6 +70,9 @@ final class OrderServiceLink implements ClientHttpRequestFactory {
                     () -> orderService.exchange(method, uri, getBodyAsBytes()),
                     Thread::startVirtualThread)
                 .join();
+        if (served.getStatus() == 500) {
+          serverErrors.add(method + " " + uri);
+        }
         var response =
             new MockClientHttpResponse(served.getContentAsByteArray(), served.getStatus());
         served

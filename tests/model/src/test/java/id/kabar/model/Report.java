@@ -84,6 +84,9 @@ final class Report {
   /** Whether Kabar has lost or pruned this correction, which has failed for lack of its order. */
   boolean forgotten;
 
+  /** Whether a restore has brought back the rejected report of this dismissed correction. */
+  boolean dismissalLost;
+
   /** Its latest row in the shop's table; 0 if it has none. */
   long row;
 

@@ -27,6 +27,7 @@ final class Restores {
   private Backup orders;
   private Instant ordersBackedUpAt;
   private List<Report> inOrders;
+  private List<Report> failedInOrders;
   private Map<Report, Instant> expiredInOrders;
   private Backup notifications;
   private long checkpoint;
@@ -62,6 +63,8 @@ final class Restores {
     orders = world.orders.backup();
     ordersBackedUpAt = world.time.instant();
     inOrders = shop.reports().stream().filter(each -> each.inKabar).toList();
+    failedInOrders =
+        shop.reports().stream().filter(each -> each.isRejected() || each.dismissalLost).toList();
     expiredInOrders =
         inOrders.stream()
             .filter(Report::hasExpiredData)
@@ -98,6 +101,10 @@ final class Restores {
     for (Report report : shop.reports()) {
       report.listedAt = report.listedAt.isBefore(ordersBackedUpAt) ? report.listedAt : Instant.MIN;
       report.dataExpiredAt = expiredInOrders.get(report);
+      report.dismissalLost =
+          report.is(Report.Type.CORRECTION)
+              && failedInOrders.contains(report)
+              && entrances.isDismissed(report);
       if ((report.inKabar || report.interrupted) && !inOrders.contains(report)) {
         lose(report);
       }
@@ -201,7 +208,7 @@ final class Restores {
         .filter(
             each ->
                 each.email == null
-                    && each.lost
+                    && (each.lost || isClosedByLostErasure(each))
                     && (each.state == State.OWED || each.state == State.ABANDONED)
                     && !inNotifications.contains(each))
         .forEach(Report::unbind);
@@ -212,6 +219,13 @@ final class Restores {
     claimedAtBackup.forEach(each -> guarantees.faults.note(each, Fault.CALL_INTERRUPTED));
     noteLostEvents();
     noteAffectedEmails();
+  }
+
+  /** The erasure has removed the row's payload, so nothing has its address any more. */
+  private static boolean isClosedByLostErasure(Report correction) {
+    return correction.state == State.ABANDONED
+        && correction.customer.all(Report.Type.ERASURE).stream()
+            .anyMatch(each -> each.lost && each.state == State.OWED);
   }
 
   void failOver() {

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /** What the shop and an operator repeat after a restore of {@code orders}, or after an outage. */
 final class Runbook {
@@ -90,12 +91,29 @@ final class Runbook {
 
   void repeatCorrectionsAndErasures() {
     if (world.link.up) {
+      shop.reports().stream().filter(each -> each.dismissalLost).forEach(this::repeatDismissal);
       shop.customers().forEach(this::repeatCorrections);
       for (Report erasure : shop.reports(State.OWED)) {
         if (erasure.isErasure() && erasures.isReady(erasure.customer)) {
           erasures.apply(erasure);
         }
       }
+    }
+  }
+
+  /** Limit: a deleted row does not show that it was dismissed, so the address is in doubt again. */
+  private void repeatDismissal(Report correction) {
+    if (!correction.customer.hasOpenCorrection()) { // which has the same entry
+      world
+          .orderService
+          .get("/rejected-reports")
+          .required("reports")
+          .valueStream()
+          .filter(each -> each.required("kind").asString().equals("correction"))
+          .filter(each -> each.path("orderNumber").asString("").equals(correction.customer.number))
+          .map(each -> "/rejected-reports/" + each.required("id") + "/dismiss")
+          .forEach(path -> world.orderService.post(path, Map.of()).requireSuccess());
+      correction.dismissalLost = false;
     }
   }
 

@@ -269,7 +269,15 @@ final class Support {
   }
 
   void search(Customer customer) {
-    String address = customer.rightAddress.orElse(customer.address());
+    String address =
+        customer
+            .rightAddress
+            .or(
+                () ->
+                    customer.all(Report.Type.ERASURE_OF_FORMER_ADDRESS).stream()
+                        .flatMap(each -> Stream.ofNullable(each.text("replacedBy")))
+                        .findAny())
+            .orElse(customer.address());
     Guarantee.SEARCH_FINDS_CUSTOMER.require(
         !world.notificationService.get("/search?q=" + address).required("matches").isEmpty(),
         () -> address);

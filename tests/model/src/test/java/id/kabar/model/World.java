@@ -146,6 +146,7 @@ final class World implements AutoCloseable {
     ids.next = new TimeOrderedIds(time, new SplittableRandom(0));
     link.up = true;
     link.refuses = false;
+    link.serverErrors.clear();
     orderService.crash();
     String settings = orderService.beans().getBeanNamesForType(EmailSettings.class)[0];
     EmailSettings changed = emailSettings(variant.showsPrivateSubjects());
