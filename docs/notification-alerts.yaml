@@ -73,6 +73,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "Reconciliation cannot run, so lost events are not detected"}
+      - alert: BouncesUnreadable
+        expr: max(notification_bounces_failing) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The mailbox of bounces cannot be read, so new bounces are not shown"}
       - alert: EventsMissing
         expr: max(notification_reconciliation_events{outcome="missing"}) > 0
         for: 2m

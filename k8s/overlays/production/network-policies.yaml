@@ -72,7 +72,7 @@ spec:
               app.kubernetes.io/name: order-service
       ports:
         - {port: 8080}
-    - to: # the email provider and the token issuer; for SMTP, add its port
+    - to: # the email provider and the token issuer; for SMTP, add its port, and 993 for the mailbox of bounces
         - ipBlock:
             cidr: 0.0.0.0/0
             except: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 169.254.0.0/16]

@@ -120,7 +120,7 @@ class MessageEmails {
         event.time(event.has(DerivedEvents.RESENT_AT) ? DerivedEvents.RESENT_AT : "occurredAt");
     return new RawEmail(
         MimeHeaders.identified(message, from.messageId(eventId), date)
-            .with("X-Kabar-Event-Id", eventId.toString()),
+            .with(RawMessage.EVENT_ID, eventId.toString()),
         from,
         to,
         stored.visibility().isConfidential() || refusesTracking(written.values(TRACKING)),

@@ -70,6 +70,8 @@ enum Action {
   /** Here and below, the server is lost while the resend waits. */
   LOSE_RESEND_OF_BOUNCED_ROW(Theme.RESTORES, 1),
   LOSE_RESEND_OF_REJECTED_ROW(Theme.RESTORES, 1),
+  /** A restore loses a bounce and its sent resend, and the mailbox is read again. */
+  LOSE_RESEND_OF_MAILBOX_BOUNCE(Theme.RESTORES, 1),
   /** Support corrects an unpaid order, and its payment row names the new address. */
   PAY_CORRECTED_ROW(Theme.RESTORES, 2),
   /** Two corrections with another order's back-dated row between them, and a lost server. */
@@ -143,6 +145,8 @@ enum Action {
   REPORT_DELIVERY(Theme.REPORTS, 2),
   REPORT_FAILURE(Theme.REPORTS, 4),
   REPORT_BOUNCE(Theme.REPORTS, 1),
+  BOUNCE_TO_MAILBOX(Theme.REPORTS, 2),
+  READ_MAILBOX(Theme.REPORTS, 1),
   /** A staging copy has sent its own email about one of the events. */
   REPORT_OF_ANOTHER_INSTALLATION(Theme.REPORTS, 2),
   REPLAY(Theme.REPORTS, 4),

@@ -18,7 +18,7 @@ final class Run {
 
   /** What happens once the faults have ended, with the runbook. */
   private static final List<Step> RECOVERY =
-      Sequences.parse("START_SERVICES SEND VERIFY READ_OUTCOMES RESUME");
+      Sequences.parse("START_SERVICES SEND VERIFY READ_OUTCOMES READ_MAILBOX RESUME");
 
   /** What the services do without anyone's help. */
   private static final List<Step> ROUTINE =
@@ -41,6 +41,7 @@ final class Run {
   private final Entrances entrances;
   private final Sender sender;
   private final Webhooks webhooks;
+  private final Bounces bounces;
   private final Support support;
   private final Operator operator;
   private final Restores restores;
@@ -55,6 +56,7 @@ final class Run {
     entrances = new Entrances(world, shop);
     sender = new Sender(world, guarantees);
     webhooks = new Webhooks(world, guarantees);
+    bounces = new Bounces(world, guarantees);
     support = new Support(world, shop, entrances, guarantees);
     operator = new Operator(world, shop, guarantees);
     restores = new Restores(world, shop, entrances, sender, guarantees);
@@ -295,6 +297,8 @@ final class Run {
           SupportCases.resendBounced(step, "LOSE_SERVER").forEach(this::apply);
       case LOSE_RESEND_OF_REJECTED_ROW ->
           SupportCases.resendRejected(step, "LOSE_SERVER").forEach(this::apply);
+      case LOSE_RESEND_OF_MAILBOX_BOUNCE ->
+          SupportCases.loseResendOfMailboxBounce(step).forEach(this::apply);
       case PAY_CORRECTED_ROW -> SupportCases.payCorrected(step).forEach(this::apply);
       case CORRECT_AROUND_BACK_DATED_ROW ->
           SupportCases.correctAroundBackDatedRow(step).forEach(this::apply);
@@ -372,6 +376,8 @@ final class Run {
       case REPORT_DELIVERY -> webhooks.report(step, ReportKind.DELIVERED);
       case REPORT_FAILURE -> webhooks.report(step, ReportKind.FAILED);
       case REPORT_BOUNCE -> webhooks.report(step, ReportKind.BOUNCED);
+      case BOUNCE_TO_MAILBOX -> bounces.arrive(step);
+      case READ_MAILBOX -> bounces.read();
       case REPORT_OF_ANOTHER_INSTALLATION -> webhooks.reportOfAnotherInstallation(step);
 
       case RESEND -> pick(step, Customer::hasOrder).ifPresent(support::resend);

@@ -22,6 +22,14 @@ final class SupportCases {
     return withBackup(step, QUEUE_ROW, "SEND_AND_BE_REJECTED UPDATE_TABLE", RESEND, then);
   }
 
+  /** Without a row, no outcome shows the resend. The target selects the kind of restore. */
+  static List<Step> loseResendOfMailboxBounce(Step step) {
+    return Sequences.parse(
+        "PAY SEND BACK_UP BOUNCE_TO_MAILBOX REPLAY SEND "
+            + step.pick(List.of("RESTORE", "RESTORE_BOTH", "LOSE_SERVER")).orElseThrow()
+            + " READ_MAILBOX VERIFY READ_OUTCOMES READ_MAILBOX SEND_AGAIN SEND");
+  }
+
   /** The target adds a second correction, or the erasure of the first address. */
   static List<Step> payCorrected(Step step) {
     return Sequences.parse(

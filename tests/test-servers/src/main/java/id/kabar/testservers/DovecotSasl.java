@@ -54,16 +54,7 @@ public final class DovecotSasl implements AutoCloseable {
     Path home = Files.createTempDirectory("kabar-dovecot");
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
     int port = Ports.free();
-    Files.write(
-        home.resolve("oauth2.conf"),
-        List.of(
-            "introspection_mode = post",
-            "introspection_url = " + issuer.tokenUri() + "/introspection",
-            "client_id = " + OidcIssuer.CLIENT_ID,
-            "client_secret = " + OidcIssuer.CLIENT_SECRET,
-            "username_attribute = mailbox",
-            "active_attribute = active",
-            "active_value = true"));
+    writeTokenCheck(home, issuer);
     Path settings =
         Files.writeString(
             home.resolve("dovecot.conf"),
@@ -78,6 +69,20 @@ public final class DovecotSasl implements AutoCloseable {
             "starting up");
     process.start();
     return new DovecotSasl(home, process);
+  }
+
+  /** Writes the settings of Dovecot's driver {@code oauth2} into a folder. */
+  static Path writeTokenCheck(Path home, OidcIssuer issuer) throws IOException {
+    return Files.write(
+        home.resolve("oauth2.conf"),
+        List.of(
+            "introspection_mode = post",
+            "introspection_url = " + issuer.tokenUri() + "/introspection",
+            "client_id = " + OidcIssuer.CLIENT_ID,
+            "client_secret = " + OidcIssuer.CLIENT_SECRET,
+            "username_attribute = mailbox",
+            "active_attribute = active",
+            "active_value = true"));
   }
 
   public int port() {

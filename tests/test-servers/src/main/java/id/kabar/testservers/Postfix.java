@@ -76,9 +76,13 @@ public final class Postfix implements AutoCloseable {
     control("reload");
   }
 
+  public Path maildirOf(String mailbox) {
+    return home.resolve("mail/" + mailboxes.indexOf(mailbox));
+  }
+
   /** The emails that were delivered to a mailbox, with their headers. */
   public List<String> emailsOf(String mailbox) throws IOException {
-    Path folder = home.resolve("mail/" + mailboxes.indexOf(mailbox) + "/new");
+    Path folder = maildirOf(mailbox).resolve("new");
     List<String> emails = new ArrayList<>();
     if (Files.isDirectory(folder)) {
       try (var files = Files.newDirectoryStream(folder)) {

@@ -34,6 +34,9 @@ public final class RawMessage {
   /** Names the envelope recipient of the request in a stored email. No recipient sees it. */
   public static final String ENVELOPE_TO = "X-Kabar-Envelope-To";
 
+  /** Identifies one recipient's email, also in a bounce that returns it. */
+  public static final String EVENT_ID = "X-Kabar-Event-Id";
+
   public static final RawMessage EMPTY = new RawMessage(List.of(), new byte[0], 0);
 
   private static final Pattern NAME = Pattern.compile("([!-9;-~]+)[ \\t]*:");

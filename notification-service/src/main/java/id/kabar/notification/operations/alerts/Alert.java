@@ -96,7 +96,12 @@ enum Alert {
       5,
       "Reconciliation fails",
       "Fix the cause that `kabar reconcile` shows. Reconciliation resumes automatically.",
-      "Late and missing emails can be detected again");
+      "Late and missing emails can be detected again"),
+  BOUNCES_UNREADABLE(
+      15,
+      "The mailbox of bounces cannot be read",
+      "Check the mail server and the settings email.bounces.*. Emails are still sent.",
+      "Bounces are read again");
 
   private final int delayMinutes;
   private final String problem;

@@ -6,6 +6,8 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RejectedReports;
+import id.kabar.notification.provider.bounces.BounceMailbox.Unreadable;
+import id.kabar.notification.recovery.webhooks.MailboxReports;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,10 @@ import org.springframework.stereotype.Component;
 /** Observes the single emails and reports that have failed. None of them delays other emails. */
 @Component
 record FailureConditions(
-    FailureMetrics failures, DeadLetterQueries deadLetters, OrderService orders) {
+    FailureMetrics failures,
+    DeadLetterQueries deadLetters,
+    OrderService orders,
+    MailboxReports bounces) {
 
   List<Observation> ofEmails() {
     List<Observation> found = new ArrayList<>();
@@ -34,6 +39,10 @@ record FailureConditions(
                     "Emails that need an operator",
                     sample.needingOperator()))
         .ifPresent(found::add);
+    if (bounces.wasPolled()) {
+      Optional<String> cause = bounces.failure().map(Unreadable::summary);
+      found.add(new Observation(Alert.BOUNCES_UNREADABLE, cause.isPresent(), cause.orElse("")));
+    }
     return found;
   }
 

@@ -110,7 +110,11 @@ class Messages {
 
   private static String effect(Observation observation) {
     return switch (observation.alert()) {
-      case DEAD_LETTERS_OPEN, MANY_WRONG_ADDRESSES, EMAILS_EXPIRED, REPORTS_REJECTED ->
+      case DEAD_LETTERS_OPEN,
+          MANY_WRONG_ADDRESSES,
+          EMAILS_EXPIRED,
+          REPORTS_REJECTED,
+          BOUNCES_UNREADABLE ->
           "Some customers may have got no email";
       case BACKUP_OVERDUE -> "Customers are not affected, but Kabar's data is at risk";
       case FALLBACK_ACTIVE -> "Customers' emails go through the fallback provider";

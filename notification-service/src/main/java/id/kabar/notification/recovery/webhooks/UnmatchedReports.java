@@ -1,7 +1,10 @@
 package id.kabar.notification.recovery.webhooks;
 
+import id.kabar.notification.provider.bounces.BounceMailbox;
 import id.kabar.notification.settings.EmailSettings;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -9,7 +12,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 
-/** Matches reports without an event id that arrived before the send's message id was stored. */
+/** Matches the reports that arrived before the result of their email's call was stored. */
 @Component
 class UnmatchedReports {
 
@@ -19,11 +22,14 @@ class UnmatchedReports {
   private final boolean enabled;
   private final Duration retention;
 
-  UnmatchedReports(DeliveryReports reports, ReportReaders readers, EmailSettings email) {
+  UnmatchedReports(
+      DeliveryReports reports, ReportReaders readers, BounceMailbox mailbox, EmailSettings email) {
     this.reports = reports;
-    this.enabled = readers.anyEnabled();
+    this.enabled = readers.anyEnabled() || mailbox.isConfigured();
     // A lost response is recovered by a retry, at the latest when its idempotency key expires.
-    this.retention = email.idempotencyKeyTtl().plusHours(1);
+    // A bounce that is read again must still be known, or it could match a later email.
+    Duration readAgain = mailbox.isConfigured() ? MailboxReports.LOOK_BACK : Duration.ZERO;
+    this.retention = Collections.max(List.of(email.idempotencyKeyTtl(), readAgain)).plusHours(1);
   }
 
   @Scheduled(fixedDelay = 5_000)

@@ -11,6 +11,8 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RejectedReports;
 import id.kabar.notification.orderservice.RejectedReports.WrongRecipients;
 import id.kabar.notification.orderservice.ShopOutbox;
+import id.kabar.notification.provider.bounces.BounceMailbox.Unreadable;
+import id.kabar.notification.recovery.webhooks.MailboxReports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,20 @@ class FailureConditionsTest {
   private final FailureMetrics failures = mock();
   private final DeadLetterQueries deadLetters = mock();
   private final OrderService orders = mock();
-  private final FailureConditions conditions = new FailureConditions(failures, deadLetters, orders);
+  private final MailboxReports bounces = mock();
+  private final FailureConditions conditions =
+      new FailureConditions(failures, deadLetters, orders, bounces);
+
+  @Test
+  void unreadableMailboxNamesItsCauseWithoutTheServersWords() {
+    var failure = new Unreadable("The server rejected the login.", new Exception("No, toko"));
+    when(bounces.wasPolled()).thenReturn(true);
+    when(bounces.failure()).thenReturn(Optional.of(failure));
+
+    assertThat(conditions.ofEmails())
+        .contains(
+            new Observation(Alert.BOUNCES_UNREADABLE, true, "The server rejected the login."));
+  }
 
   @Test
   void countsWhatNeedsAnOperatorUnlessThatCountHasFailed() {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The credentials for SMTP AUTH. */
-sealed interface SmtpLogin {
+public sealed interface SmtpLogin {
 
   /** Null if Kabar does not log in. */
   @Nullable String username();

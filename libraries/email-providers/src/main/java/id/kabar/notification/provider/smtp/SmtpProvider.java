@@ -1,14 +1,11 @@
 package id.kabar.notification.provider.smtp;
 
-import id.kabar.notification.oauth.ClientCredentials;
-import id.kabar.notification.oauth.OAuthClient;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.HandoverDenied;
-import id.kabar.notification.provider.HttpApi;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RawEmail;
 import id.kabar.notification.provider.RawEmailProvider;
@@ -19,7 +16,6 @@ import id.kabar.notification.provider.mime.TextParts;
 import id.kabar.notification.provider.ses.SesHeaders;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
-import id.kabar.notification.settings.SslBundleSetting;
 import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
 import java.io.UnsupportedEncodingException;
@@ -35,14 +31,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.stereotype.Component;
-import org.springframework.web.client.RestClient;
 
 /** Sends through any SMTP server. An outcome is unknown only if the final dot gets no reply. */
 @Component("smtp")
@@ -69,7 +62,7 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
       ObjectProvider<JavaMailSenderImpl> springMail,
       SmtpSettings settings,
       EmailSettings email,
-      SslBundles bundles,
+      SmtpLogins logins,
       Environment environment,
       TaskScheduler scheduler,
       Clock clock) {
@@ -88,7 +81,7 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
                     .orElseGet(() -> DEFAULT_CONNECT_TIMEOUT));
     JavaMailSenderImpl mail = springMail.getIfAvailable(JavaMailSenderImpl::new);
     this.sender = Mailbox.parse(email.from());
-    SmtpLogin login = login(mail, settings.oauth2(), sender, bundles, timeout.dividedBy(4), clock);
+    SmtpLogin login = logins.create(timeout.dividedBy(4));
     var properties = new SessionProperties(mail, login, sender.domain(), connectTimeout, timeout);
     this.server =
         new SmtpServer(mail, login, properties, SmtpServer.portsOf(mail, login, properties));
@@ -98,26 +91,6 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
         explicit.bind("email.ses.configuration-set", String.class).orElse(null);
     this.settings = settings;
     this.clock = clock;
-  }
-
-  private static SmtpLogin login(
-      JavaMailSenderImpl mail,
-      SmtpSettings.OAuth2 oauth2,
-      Mailbox sender,
-      SslBundles bundles,
-      Duration timeout,
-      Clock clock) {
-    OAuthClient client = oauth2.client();
-    if (client == null) {
-      return new SmtpLogin.Password(mail.getUsername(), mail.getPassword());
-    }
-    SslBundle ssl =
-        SslBundleSetting.resolve(bundles, "email.smtp.oauth2.ssl-bundle", oauth2.sslBundle());
-    var http = RestClient.builder().requestFactory(HttpApi.requests(timeout, timeout, 1, ssl));
-    return new SmtpLogin.Token(
-        Objects.requireNonNullElse(mail.getUsername(), sender.address()),
-        new ClientCredentials(client, http, clock),
-        timeout);
   }
 
   @Override
@@ -243,6 +216,7 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
     try {
       return switch (email) {
         case Email built -> {
+          headers.put(RawMessage.EVENT_ID, key.toString());
           headers.putAll(vendor.metadata(key, built));
           yield new MimeEmail(
               key,
@@ -263,7 +237,11 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
     for (var header : headers.entrySet()) {
       message = message.with(header.getKey(), header.getValue());
     }
-    if (!Objects.requireNonNullElse(settings.envelopeOnly(), vendor.deliversToEnvelopeOnly())) {
+    Mailbox to = Mailbox.ofAddress(email.to());
+    if (Objects.requireNonNullElse(settings.envelopeOnly(), vendor.deliversToEnvelopeOnly())) {
+      // A bounce returns the headers, and To does not show whose email this is.
+      message = message.with(RawMessage.ENVELOPE_TO, to.address());
+    } else {
       message = AddressHeader.onlyFor(email.to(), message);
     }
     if (email.confidential()) {
@@ -271,7 +249,7 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
     }
     return new RawSmtpEmail(
         email.envelopeFrom(),
-        Mailbox.ofAddress(email.to()),
+        to,
         vendor == SmtpVendor.SES ? TextParts.inSevenBits(message) : message);
   }
 

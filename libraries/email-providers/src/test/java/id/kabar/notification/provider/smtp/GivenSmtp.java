@@ -35,13 +35,14 @@ import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /** Creates SMTP providers from settings as the service does, and closes them after the test. */
-final class GivenSmtp implements AfterEachCallback {
+public final class GivenSmtp implements AfterEachCallback {
 
   @EnableConfigurationProperties({SmtpSettings.class, EmailSettings.class})
   @Import({
     SslAutoConfiguration.class,
     MailSenderAutoConfiguration.class,
     ThreadPoolTaskScheduler.class,
+    SmtpLogins.class,
     SmtpProvider.class
   })
   static class ProviderOnly {}
@@ -49,6 +50,10 @@ final class GivenSmtp implements AfterEachCallback {
   private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
 
   EmailProvider provider(int port, String... settings) {
+    return context(port, settings).getBean(EmailProvider.class);
+  }
+
+  public AnnotationConfigApplicationContext context(int port, String... settings) {
     var context = new AnnotationConfigApplicationContext();
     contexts.add(context);
     TestPropertyValues.of(
@@ -60,7 +65,7 @@ final class GivenSmtp implements AfterEachCallback {
     context.registerBean(Clock.class, Clock::systemUTC);
     context.register(ProviderOnly.class);
     context.refresh();
-    return context.getBean(EmailProvider.class);
+    return context;
   }
 
   static Email emailTo(String recipient) {

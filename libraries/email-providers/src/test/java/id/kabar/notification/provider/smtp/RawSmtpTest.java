@@ -135,6 +135,7 @@ class RawSmtpTest {
 
     assertThat(GivenMime.text(sent)).isASCII();
     assertThat(GivenMime.text(sent).replace("\n ", " ").lines().filter(it -> it.startsWith("X-")))
+        .filteredOn(it -> !it.startsWith(RawMessage.ENVELOPE_TO))
         .map(RawMessage::decoded)
         .containsExactly(
             expected.replace("KEY", key.toString()).replace("LONG", tooLong).split("; "));

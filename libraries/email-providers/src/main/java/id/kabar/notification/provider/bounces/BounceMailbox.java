@@ -1,0 +1,144 @@
+package id.kabar.notification.provider.bounces;
+
+import id.kabar.notification.provider.DeliveryReport;
+import id.kabar.notification.provider.EmailNotSent;
+import id.kabar.notification.provider.bounces.ImapFolder.Section;
+import id.kabar.notification.provider.smtp.SmtpLogins;
+import id.kabar.notification.settings.SslBundleSetting;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.FolderNotFoundException;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Store;
+import jakarta.mail.internet.InternetHeaders;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import javax.net.ssl.SSLException;
+import org.eclipse.angus.mail.util.MailConnectException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.stereotype.Component;
+
+/**
+ * Reads the bounces in a mailbox without changing it. Of any other message, it downloads only the
+ * sender and the content type.
+ */
+@Component
+public class BounceMailbox {
+
+  /** The status and the returned headers precede the returned body. */
+  private static final int MAX_BOUNCE_BYTES = 256 * 1024;
+
+  private static final int MAX_HEADER_BYTES = 4 * 1024;
+  private static final int PAGE_SIZE = 500;
+  private static final Pattern MAIL_SYSTEM = Pattern.compile("(?i)mailer-daemon|postmaster@");
+
+  /** How far the mailbox has been read. */
+  public record Position(long uidValidity, long uid) {
+    public static final Position START = new Position(-1, 0);
+  }
+
+  /** The message adds the server's words to the summary, which is a constant. */
+  public static final class Unreadable extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final String summary;
+
+    public Unreadable(String summary, Exception cause) {
+      super(summary + " " + NestedExceptionUtils.getMostSpecificCause(cause).getMessage(), cause);
+      this.summary = summary;
+    }
+
+    public String summary() {
+      return summary;
+    }
+  }
+
+  private final @Nullable ImapServer server;
+
+  BounceMailbox(BounceSettings settings, SmtpLogins logins, SslBundles bundles) {
+    server =
+        settings.url().isEmpty()
+            ? null
+            : new ImapServer(
+                settings,
+                logins.create(ImapServer.TIMEOUT),
+                SslBundleSetting.resolve(
+                    bundles, "email.bounces.ssl-bundle", settings.sslBundle()));
+  }
+
+  public boolean isConfigured() {
+    return server != null;
+  }
+
+  /**
+   * Reads the messages after a position that have arrived since a time.
+   *
+   * @param reports receives an empty value for a bounce that is not about an email of Kabar, or
+   *     that is not in the standard format
+   */
+  public Position read(Position from, Instant since, Consumer<Optional<DeliveryReport>> reports)
+      throws Unreadable {
+    try (Store store = Objects.requireNonNull(server).connect()) {
+      var folder = new ImapFolder(store, server.folder());
+      long last = from.uidValidity == folder.uidValidity() ? from.uid : 0;
+      // The search knows only days, and those of the server's time zone.
+      List<Long> uids = folder.search(last, since.minusSeconds(86_400));
+      for (List<Long> page : uids.stream().gather(Gatherers.windowFixed(PAGE_SIZE)).toList()) {
+        for (Section head :
+            folder.fetch(page, "HEADER.FIELDS (CONTENT-TYPE FROM)", MAX_HEADER_BYTES)) {
+          if (!head.arrival().isBefore(since)) {
+            readIfBounce(folder, head, reports);
+          }
+        }
+      }
+      folder.requireNoRefusal();
+      return new Position(folder.uidValidity(), uids.isEmpty() ? last : uids.getLast());
+    } catch (MessagingException | EmailNotSent e) {
+      throw new Unreadable(summaryOf(e), e);
+    }
+  }
+
+  private static void readIfBounce(
+      ImapFolder folder, Section head, Consumer<Optional<DeliveryReport>> reports)
+      throws MessagingException {
+    var headers = new InternetHeaders(new ByteArrayInputStream(head.bytes()));
+    if (Bounce.hasType(Bounce.field(headers, "Content-Type"))) {
+      for (Section message : folder.fetch(List.of(head.uid()), "", MAX_BOUNCE_BYTES)) {
+        reports.accept(reportIn(message));
+      }
+    } else if (MAIL_SYSTEM.matcher(Bounce.field(headers, "From")).find()) {
+      reports.accept(Optional.empty());
+    }
+  }
+
+  private static Optional<DeliveryReport> reportIn(Section message) {
+    try {
+      return Bounce.parse(message.bytes()).toReport(message.arrival());
+    } catch (MessagingException | IOException | RuntimeException malformed) {
+      return Optional.empty(); // anyone can write to the mailbox, and the caller counts it
+    }
+  }
+
+  private static String summaryOf(Exception failure) {
+    return switch (failure) {
+      case AuthenticationFailedException _ -> "The server rejected the login.";
+      case FolderNotFoundException _ -> "The folder does not exist.";
+      case EmailNotSent _ -> "No OAuth 2.0 token was issued.";
+      case MailConnectException _ -> "The server is unreachable.";
+      case Exception e when isOfTls(e) -> "The TLS handshake failed.";
+      default -> "The server did not respond as expected.";
+    };
+  }
+
+  private static boolean isOfTls(@Nullable Throwable failure) {
+    return failure != null && (failure instanceof SSLException || isOfTls(failure.getCause()));
+  }
+}

@@ -1,0 +1,82 @@
+package id.kabar.notification.provider.bounces;
+
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.notification.provider.smtp.SmtpLogin;
+import id.kabar.support.tls.RequiredTls;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.Store;
+import java.time.Duration;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundle;
+
+/**
+ * Logs in to the server that {@code email.bounces} describes, over verified TLS if it is remote.
+ */
+final class ImapServer {
+
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Pattern URL =
+      Pattern.compile(
+          "(?<protocol>imaps?)://(?<host>[\\w.-]+|\\[[\\p{XDigit}:.]+])(:(?<port>\\d{1,5}))?(/|/(?<folder>.+))?");
+
+  private final Matcher url;
+  private final String username;
+  private final SmtpLogin login;
+  private final Session session;
+
+  ImapServer(BounceSettings settings, SmtpLogin smtp, @Nullable SslBundle trust) {
+    url = URL.matcher(settings.url());
+    if (!url.matches()) { // without the value, which may contain a password
+      throw new IllegalArgumentException(
+          "Set email.bounces.url to a URL such as imaps://imap.example.com, without a login.");
+    }
+    username =
+        settings.username().isEmpty()
+            ? requireNonNullElse(smtp.username(), "")
+            : settings.username();
+    login =
+        settings.password().isEmpty()
+            ? smtp
+            : new SmtpLogin.Password(username, settings.password());
+    if (username.isEmpty()
+        || login instanceof SmtpLogin.Password(_, String secret) && secret == null) {
+      throw new IllegalArgumentException(
+          "Set email.bounces.username and email.bounces.password, because SMTP has no login that the mailbox could share.");
+    }
+    String prefix = "mail." + url.group("protocol") + ".";
+    var properties = new Properties();
+    properties.put(prefix + "connectiontimeout", Long.toString(TIMEOUT.toMillis()));
+    properties.put(prefix + "timeout", Long.toString(TIMEOUT.toMillis()));
+    properties.put(prefix + "starttls.required", Boolean.toString(RequiredTls.forLogin(host())));
+    properties.put(prefix + "ssl.checkserveridentity", "true");
+    properties.put(prefix + "socketFactory.fallback", "false");
+    if (trust != null) {
+      properties.put(prefix + "ssl.socketFactory", trust.createSslContext().getSocketFactory());
+    }
+    if (login instanceof SmtpLogin.Token) {
+      properties.put(prefix + "auth.mechanisms", "XOAUTH2");
+    }
+    session = Session.getInstance(properties);
+  }
+
+  Store connect() throws MessagingException {
+    Store store = session.getStore(url.group("protocol"));
+    int port = Integer.parseInt(requireNonNullElse(url.group("port"), "-1"));
+    store.connect(host(), port, username, login.secret());
+    return store;
+  }
+
+  String folder() {
+    return requireNonNullElse(url.group("folder"), "INBOX");
+  }
+
+  private String host() {
+    return url.group("host");
+  }
+}

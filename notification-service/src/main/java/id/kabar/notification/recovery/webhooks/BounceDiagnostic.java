@@ -1,0 +1,50 @@
+package id.kabar.notification.recovery.webhooks;
+
+import id.kabar.notification.provider.bounces.BounceMailbox;
+import id.kabar.operators.diagnostics.Diagnostic;
+import id.kabar.operators.diagnostics.Finding;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Shows in {@code kabar doctor} whether Kabar learns of bounces. */
+@Component
+record BounceDiagnostic(BounceMailbox mailbox, MailboxReports reports, ReportReaders webhooks)
+    implements Diagnostic {
+
+  private static final String MANUAL = "See docs/guides/delivery-reports.md.";
+
+  @Override
+  public String name() {
+    return "bounces";
+  }
+
+  @Override
+  public List<Finding> run() {
+    return List.of(mailbox.isConfigured() ? ofMailbox() : withoutMailbox());
+  }
+
+  private Finding ofMailbox() {
+    if (!reports.wasPolled()) {
+      return Finding.warning("The mailbox has not been read yet.", "Check again in a minute.");
+    }
+    return reports
+        .failure()
+        .map(
+            cause ->
+                Finding.error(
+                    "The mailbox cannot be read, so new bounces are not shown. "
+                        + cause.getMessage(),
+                    "Check the mail server and email.bounces.*. Kabar retries every minute. "
+                        + MANUAL))
+        .orElse(Finding.ok("The mailbox was read."));
+  }
+
+  /** Not a warning, because the emails are sent all the same. */
+  private Finding withoutMailbox() {
+    return Finding.ok(
+        webhooks.anyEnabled()
+            ? "The credentials of a provider's webhook are set."
+            : "Neither a mailbox nor a webhook is set, so an email that bounces later stays sent. "
+                + MANUAL);
+  }
+}

@@ -1,0 +1,141 @@
+package id.kabar.notification.recovery.webhooks;
+
+import id.kabar.notification.provider.DeliveryReport;
+import id.kabar.notification.provider.bounces.BounceMailbox;
+import id.kabar.notification.provider.bounces.BounceMailbox.Position;
+import id.kabar.notification.provider.bounces.BounceMailbox.Unreadable;
+import id.kabar.notification.restore.LedgerCheckpoints;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Adds the bounces in the shop's mailbox as delivery reports. Every instance reads them, and keeps
+ * its position only in memory, because a repeated report changes nothing.
+ */
+@Component
+public class MailboxReports {
+
+  private static final Logger log = LoggerFactory.getLogger(MailboxReports.class);
+
+  /** How far back the mailbox is read after a start. */
+  static final Duration LOOK_BACK = Duration.ofDays(3);
+
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  private final BounceMailbox mailbox;
+  private final DeliveryReports reports;
+  private final LedgerCheckpoints ledger;
+  private final TransactionTemplate transaction;
+  private final Clock clock;
+  private final Counter unused;
+  private final ReentrantLock reading = new ReentrantLock();
+
+  private Position position = Position.START;
+  private String ledgerServer = "";
+  private boolean skipped;
+  private volatile Instant polledAt = Instant.EPOCH;
+  private volatile @Nullable Unreadable failure;
+
+  MailboxReports(
+      BounceMailbox mailbox,
+      DeliveryReports reports,
+      LedgerCheckpoints ledger,
+      TransactionTemplate transaction,
+      Clock clock,
+      MeterRegistry meters) {
+    this.mailbox = mailbox;
+    this.reports = reports;
+    this.ledger = ledger;
+    this.transaction = transaction;
+    this.clock = clock;
+    this.unused = meters.counter("notification.bounces.unused");
+    Gauge.builder("notification.bounces.failing", () -> failure == null ? 0 : 1).register(meters);
+  }
+
+  /** Why the latest poll failed. */
+  public Optional<Unreadable> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /** Whether a poll has ended since the start. */
+  public boolean wasPolled() {
+    return !polledAt.equals(Instant.EPOCH);
+  }
+
+  /** Not a fixed delay: such tasks share one thread, and this one may wait for the server. */
+  @Scheduled(fixedRate = 5, timeUnit = TimeUnit.SECONDS)
+  void pollIfDue() {
+    if (mailbox.isConfigured() && reading.tryLock()) {
+      try {
+        if (Duration.between(polledAt, clock.instant()).abs().compareTo(INTERVAL) >= 0) {
+          poll();
+        }
+      } finally {
+        reading.unlock();
+      }
+    }
+  }
+
+  void poll() {
+    try {
+      if (ledger.isBeingChecked()) {
+        return;
+      }
+      readNewMessages();
+      failure = null;
+    } catch (Unreadable e) {
+      fail(e);
+    } catch (RuntimeException e) {
+      fail(new Unreadable("Kabar failed to store the bounces.", e));
+    }
+    polledAt = clock.instant();
+  }
+
+  private void readNewMessages() throws Unreadable {
+    // A failover may have lost reports that this instance has already read.
+    String server = ledger.read().server();
+    skipped = false;
+    Position next =
+        mailbox.read(
+            server.equals(ledgerServer) ? position : Position.START,
+            clock.instant().minus(LOOK_BACK),
+            report -> report.ifPresentOrElse(this::add, unused::increment));
+    if (!skipped) {
+      position = next;
+      ledgerServer = server;
+    }
+  }
+
+  private void fail(Unreadable cause) {
+    if (failure == null) {
+      log.warn("Failed to read the mailbox of bounces; retrying. {}", cause.getMessage());
+    }
+    failure = cause;
+  }
+
+  /** A restore can lose a report together with its resend, so an earlier bounce is not added. */
+  void add(DeliveryReport report) {
+    transaction.executeWithoutResult(
+        _ -> {
+          if (ledger.isBeingChecked()) {
+            skipped = true;
+          } else if (!ledger.wasRestoredSince(report.at())) {
+            reports.add(List.of(report));
+          }
+        });
+  }
+}

@@ -1,0 +1,190 @@
+package id.kabar.notification.recovery.webhooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.notification.GivenOrders;
+import id.kabar.notification.GivenRequestedEmail;
+import id.kabar.notification.OrderPaidRecords;
+import id.kabar.notification.SeveralInstances;
+import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.DovecotImap;
+import id.kabar.testservers.Postfix;
+import id.kabar.testservers.TestKafka;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.test.util.ReflectionTestUtils;
+import tools.jackson.databind.JsonNode;
+
+/** A real Postfix accepts every recipient, and bounces into a real Dovecot's mailbox. */
+@Tag("slow")
+class MailboxReportsIT extends SeveralInstances {
+
+  private static final String BOUNCES = "bounces@toko.example";
+  private static final String CUSTOMER = "budi@example.com";
+
+  @AutoClose private Postfix postfix;
+  @AutoClose private DovecotImap dovecot;
+  private final GivenOrders orders = new GivenOrders();
+  private ServiceClient operator;
+  private MailboxReports mailbox;
+
+  @BeforeAll
+  void startService() throws IOException {
+    postfix =
+        Postfix.start(
+            List.of(BOUNCES, CUSTOMER),
+            "smtpd_reject_unlisted_recipient = no",
+            "smtpd_sender_restrictions =",
+            "virtual_alias_domains =",
+            "virtual_alias_maps = inline:{ forwards@example.com=gone@home.example }");
+    dovecot = DovecotImap.start(postfix, BOUNCES);
+    TestKafka.shared().createTopic(topic, 1);
+    operator =
+        start(
+            "email.provider=smtp",
+            "email.from=" + Postfix.SENDER,
+            "email.smtp.envelope-only=true",
+            "email.smtp.max-connections=" + Postfix.CONNECTION_LIMIT,
+            "email.bounces.url=imaps://localhost:" + dovecot.tlsPort(),
+            "email.bounces.ssl-bundle=ca",
+            "spring.ssl.bundle.pem.ca.truststore.certificate=file:" + postfix.certificate(),
+            "notification.orders.url=" + orders.url(),
+            "spring.mail.host=localhost",
+            "spring.mail.port=" + postfix.port(),
+            "spring.mail.username=" + Postfix.USERNAME,
+            "spring.mail.password=" + Postfix.PASSWORD,
+            "spring.mail.properties.mail.smtp.from=" + BOUNCES);
+    mailbox = instances.getFirst().getBean(MailboxReports.class);
+    eventually().until(mailbox::wasPolled); // the next scheduled poll follows in a minute
+  }
+
+  @Test
+  void bouncedReceiptArrivesOnceAfterACorrection() throws IOException {
+    UUID order = orders.paid();
+    UUID receipt = pay(order, "budi@exampel.com");
+
+    awaitReport(receipt);
+    assertThat(emailOf(order).required("situation").asString()).isEqualTo("ADDRESS_UNKNOWN");
+    assertThat(operator.get("/diagnostics").toString()).contains("The mailbox was read.");
+
+    orders.showsCorrection(order, CUSTOMER);
+    orders.confirmed(order, CUSTOMER);
+    operator
+        .call(
+            "POST", "/orders/" + order + "/corrections", Map.of("to", CUSTOMER, "sendFailed", true))
+        .expect(200);
+    eventually().until(() -> postfix.emailsOf(CUSTOMER).size() == 1);
+
+    readFromTheStart();
+    assertThat(openDeadLettersOf(receipt)).isEmpty();
+    eventually().until(() -> jdbc.sql("select from inbox").query().listOfRows().isEmpty());
+    assertThat(postfix.emailsOf(CUSTOMER)).hasSize(1);
+  }
+
+  @Test
+  void handledBounceStaysClosedWhenItIsReadAgain() {
+    UUID order = orders.paid();
+    UUID receipt = pay(order, "typo@example.com");
+    awaitReport(receipt);
+    operator
+        .call("POST", "/orders/" + order + "/emails/" + receipt + "/handled", Map.of())
+        .expect(200);
+
+    readFromTheStart();
+
+    assertThat(openDeadLettersOf(receipt)).isEmpty();
+    assertThat(reportsOf(receipt)).containsExactly("BOUNCED");
+  }
+
+  @Test
+  void mimeMessageBouncesForARecipientThatItsHeadersDoNotName() {
+    var email = GivenRequestedEmail.mime("hidden@example.com");
+    orders.requested(email);
+    orders.files().mime(email.eventId, "To: ani@example.com\r\nSubject: Halo\r\n\r\nHalo\r\n");
+    email.publishTo(OrderPaidRecords.to(topic));
+
+    awaitReport(email.eventId);
+
+    assertThat(openDeadLettersOf(email.eventId)).containsExactly("BOUNCED");
+  }
+
+  @Test
+  void addressOutsideAsciiBounces() {
+    UUID receipt = pay(orders.paid(), "saša@example.com");
+
+    awaitReport(receipt);
+
+    assertThat(openDeadLettersOf(receipt)).containsExactly("BOUNCED");
+  }
+
+  @Test
+  void failureAfterForwardingDoesNotBlameTheAddress() {
+    UUID order = orders.paid();
+    UUID receipt = pay(order, "forwards@example.com");
+
+    awaitReport(receipt);
+
+    assertThat(openDeadLettersOf(receipt)).isEmpty();
+    assertThat(emailOf(order).required("summary").asString()).contains("may have arrived");
+  }
+
+  @Test
+  void bounceFromBeforeARestoreIsNotReadAgain() {
+    UUID receipt = pay(orders.paid(), "lost@example.com");
+    awaitReport(receipt);
+    jdbc.sql("delete from delivery_report where event_id = ?").param(receipt).update();
+    jdbc.sql("update ledger_checkpoint set restore_declared_at = now()").update();
+
+    readFromTheStart();
+    assertThat(reportsOf(receipt)).isEmpty();
+
+    jdbc.sql("update ledger_checkpoint set restore_declared_at = null").update();
+    readFromTheStart();
+    assertThat(reportsOf(receipt)).containsExactly("BOUNCED");
+  }
+
+  private UUID pay(UUID order, String address) {
+    return OrderPaidRecords.to(topic).paidBy(address, order);
+  }
+
+  private void awaitReport(UUID email) {
+    awaitSent(List.of(email));
+    eventually()
+        .until(
+            () -> {
+              mailbox.poll();
+              return !reportsOf(email).isEmpty();
+            });
+  }
+
+  /** As after a restart, or on a second instance. */
+  private void readFromTheStart() {
+    ReflectionTestUtils.setField(mailbox, "ledgerServer", "");
+    mailbox.poll();
+    assertThat(mailbox.failure()).isEmpty();
+  }
+
+  private JsonNode emailOf(UUID order) {
+    return operator.get("/orders/" + order).required("emails").valueStream().toList().getLast();
+  }
+
+  private List<String> reportsOf(UUID email) {
+    return jdbc.sql("select kind from delivery_report where event_id = ?")
+        .param(email)
+        .query(String.class)
+        .list();
+  }
+
+  private List<String> openDeadLettersOf(UUID email) {
+    return jdbc.sql("select cause from dead_letter where event_id = ? and state = 'OPEN'")
+        .param(email)
+        .query(String.class)
+        .list();
+  }
+}

@@ -1,0 +1,50 @@
+package id.kabar.model;
+
+import static org.springframework.test.util.ReflectionTestUtils.invokeMethod;
+
+import id.kabar.model.Faults.Fault;
+import id.kabar.notification.provider.DeliveryReport;
+import id.kabar.notification.provider.ReportKind;
+import id.kabar.notification.provider.bounces.MailboxAction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The shop's mailbox, which keeps its bounces through every restore of Kabar. */
+final class Bounces {
+
+  private final World world;
+  private final Guarantees guarantees;
+  private final List<DeliveryReport> mailbox = new ArrayList<>();
+
+  Bounces(World world, Guarantees guarantees) {
+    this.world = world;
+    this.guarantees = guarantees;
+  }
+
+  /** A bounce has only the event id, so the duplicates under that id have bounced too. */
+  void arrive(Step step) {
+    step.pick(world.provider.accepted().reversed())
+        .ifPresent(
+            message -> {
+              world.provider.accepted().stream()
+                  .filter(each -> each.key().equals(message.key()))
+                  .forEach(guarantees.duplicates::noteNotArrived);
+              guarantees.faults.note(message.email(), Fault.NOT_ARRIVED);
+              mailbox.add(
+                  MailboxAction.FAILED.report(
+                      message.key(), world.time.instant(), ReportKind.BOUNCED, ""));
+            });
+    read();
+  }
+
+  /** As every instance does after its start. */
+  void read() {
+    Instant since = world.time.instant().minus(Duration.ofDays(3));
+    Object reader = world.notificationService.beans().getBean("mailboxReports");
+    mailbox.stream()
+        .filter(report -> report.at().isAfter(since))
+        .forEach(report -> invokeMethod(reader, "add", report));
+  }
+}
