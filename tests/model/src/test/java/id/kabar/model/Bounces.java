@@ -3,6 +3,7 @@ package id.kabar.model;
 import static org.springframework.test.util.ReflectionTestUtils.invokeMethod;
 
 import id.kabar.model.Faults.Fault;
+import id.kabar.model.SimulatedProvider.Message;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.bounces.MailboxAction;
@@ -42,9 +43,21 @@ final class Bounces {
   /** As every instance does after its start. */
   void read() {
     Instant since = world.time.instant().minus(Duration.ofDays(3));
+    mailbox.stream().filter(report -> report.at().isAfter(since)).forEach(this::read);
+  }
+
+  private void read(DeliveryReport report) {
+    EmailName email = guarantees.ledger.nameOf(report.eventId());
+    Message latest = world.provider.accepted(email).getLast();
+    boolean closedByResend =
+        latest.at().isAfter(report.at())
+            && !latest.key().equals(report.eventId())
+            && guarantees.duplicates.hasArrived(latest)
+            && !guarantees.ledger.hasOpenBounce(email);
     Object reader = world.notificationService.beans().getBean("mailboxReports");
-    mailbox.stream()
-        .filter(report -> report.at().isAfter(since))
-        .forEach(report -> invokeMethod(reader, "add", report));
+    invokeMethod(reader, "add", report);
+    guarantees.ledger.check(); // reads the dead letters again
+    Guarantee.RESENT_BOUNCE_STAYS_CLOSED.require(
+        !closedByResend || !guarantees.ledger.hasOpenBounce(email), report::toString);
   }
 }

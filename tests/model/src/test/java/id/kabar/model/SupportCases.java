@@ -25,9 +25,9 @@ final class SupportCases {
   /** Without a row, no outcome shows the resend. The target selects the kind of restore. */
   static List<Step> loseResendOfMailboxBounce(Step step) {
     return Sequences.parse(
-        "PAY SEND BACK_UP BOUNCE_TO_MAILBOX REPLAY SEND "
+        "PAY SEND BACK_UP BOUNCE_TO_MAILBOX SEND_AGAIN SEND "
             + step.pick(List.of("RESTORE", "RESTORE_BOTH", "LOSE_SERVER")).orElseThrow()
-            + " READ_MAILBOX VERIFY READ_OUTCOMES READ_MAILBOX SEND_AGAIN SEND");
+            + " READ_MAILBOX VERIFY READ_OUTCOMES READ_MAILBOX");
   }
 
   /** The target adds a second correction, or the erasure of the first address. */
