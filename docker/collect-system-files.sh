@@ -1,5 +1,5 @@
 #!/bin/sh
-# Adds what the Java runtime in /files needs from this system: certificates, C libraries, a user and /tmp.
+# Adds what the Java runtime in /files needs from this system: certificates, C libraries, a locale, a user and /tmp.
 # Each library's package metadata is included for vulnerability scanners.
 set -eu
 
@@ -12,6 +12,8 @@ for library in $libraries; do
   package=$(dpkg -S "$(readlink -f "$library")" "$library" 2>/dev/null | head -n 1 | cut -d: -f1)
   dpkg -s "$package" > "/files/var/lib/dpkg/status.d/$package"
 done
+# The C library has no UTF-8 locale built in. Without one, Java loses the non-ASCII characters of variables and file names.
+cp -R --dereference --parents /usr/lib/locale/C.utf8 /files
 cp --dereference /etc/os-release /files/etc/
 echo 'hosts: files dns' > /files/etc/nsswitch.conf
 echo 'kabar:x:10001:10001::/app:' > /files/etc/passwd

@@ -135,6 +135,20 @@ class ImagesIT {
   }
 
   @Test
+  void javaDecodesVariablesAndFileNamesAsUtf8() {
+    Programs.Result java =
+        Docker.tryToRun(
+            "run",
+            "--rm",
+            "--entrypoint=java",
+            ComposeFile.image("notification-service"),
+            "-XshowSettings:properties",
+            "-version");
+
+    assertThat(java.errors()).contains("sun.jnu.encoding = UTF-8");
+  }
+
+  @Test
   void trainingThatTimesOutLeavesAWorkingImageThatLogsAWarning() {
     String image = "kabar-test/training-timed-out";
     Programs.Result build =

@@ -491,11 +491,16 @@ class KabarScriptIT {
     Path checkout = checkout("Päckchen für 東京");
     takeBuilt(checkout);
 
-    Run version = run(checkout, Map.of("LC_ALL", "C", "LANG", "C"), "./kabar --version");
+    for (var locale :
+        List.of(
+            Map.of("LC_ALL", "C", "LANG", "C"),
+            Map.of("LC_ALL", "", "LANG", "C.UTF-8", "LC_TIME", "xx_XX.UTF-8"))) {
+      Run version = run(checkout, locale, "./kabar --version");
 
-    assertThat(version.output())
-        .matches("kabar \\d+\\.\\d+\\.\\S+ \\(commit ([0-9a-f]{40}|unknown)\\)\n");
-    assertThat(version.code()).isZero();
+      assertThat(version.output())
+          .matches("kabar \\d+\\.\\d+\\.\\S+ \\(commit ([0-9a-f]{40}|unknown)\\)\n");
+      assertThat(version.code()).isZero();
+    }
   }
 
   @Test
