@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>email-formats</artifactId>
-	<description>Rules without Spring: MIME messages, file formats, email addresses in text, and which connections require TLS.</description>
+	<description>Rules without Spring: MIME messages, file formats, email addresses in text, which connections require TLS, and which settings and templates are readable.</description>
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- each service's bill of materials includes it -->
@@ -21,6 +21,10 @@
 		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.yaml</groupId>
+			<artifactId>snakeyaml</artifactId> <!-- for its strict reader of Unicode -->
 		</dependency>
 		<dependency>
 			<groupId>org.eclipse.angus</groupId>

@@ -31,6 +31,7 @@ record Brand(
   Set<String> usableKinds() {
     Set<String> kinds = new TreeSet<>(catalog.kinds());
     kinds.removeAll(withheld);
+    kinds.removeAll(catalog.undecodableKinds());
     kinds.removeAll(attachments.errors().keySet());
     return kinds;
   }

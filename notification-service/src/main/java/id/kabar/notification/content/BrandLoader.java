@@ -69,7 +69,7 @@ final class BrandLoader {
       Brands brands, BrandFolder folder, @Nullable Brand before, boolean shopUnchanged) {
     Branding branding;
     try {
-      branding = folder.settings(defaults::ofBrand, Branding::ownLanguage);
+      branding = folder.settings(defaults::ofBrand);
     } catch (InvalidTemplate e) {
       if (before == null) {
         throw e;

@@ -102,7 +102,6 @@ class Branding {
   private final String from;
   private final @Nullable String replyTo;
   private final Locale language;
-  private final Locale ownLanguage;
   private final boolean languageIsSet;
   private final List<Locale> languages;
   private final ZoneId timeZone;
@@ -145,7 +144,6 @@ class Branding {
             .map(Mailbox::quoted)
             .orElse(null);
     this.language = own.orElse(defaultLanguage);
-    this.ownLanguage = own.orElse(Locale.ROOT);
     this.languageIsSet = defaultIsSet || own.isPresent();
     this.languages = Stream.concat(listed.stream(), own.stream()).distinct().toList();
     this.timeZone = given.read(Key.TIME_ZONE, ZoneId::of).orElse(defaultZone);
@@ -207,11 +205,6 @@ class Branding {
 
   Locale language() {
     return language;
-  }
-
-  /** The language that a brand's file names, or else the root locale. */
-  Locale ownLanguage() {
-    return ownLanguage;
   }
 
   /** Whether the shop or the brand has chosen the language, rather than left the default. */

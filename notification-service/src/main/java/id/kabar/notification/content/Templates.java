@@ -181,6 +181,10 @@ public class Templates implements Diagnostic {
 
   private Selection selectLoaded(@Nullable String brand, String kind, @Nullable Locale requested) {
     Brand from = loaded(brand);
+    Optional<String> undecodable = from.catalog().encodingError(kind, requested);
+    if (undecodable.isPresent()) {
+      throw waiting(kind, undecodable.get());
+    }
     EmailTemplate template =
         from.catalog()
             .select(kind, requested)

@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +13,6 @@ import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.store.FailureReason;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -226,18 +226,21 @@ class BrandsTest {
   }
 
   @Test
-  void fileMayBeInWindows1252IfItsLanguageUsesThat() throws IOException {
-    Charset windows = Charset.forName("windows-1252");
+  void emailsWaitWhileItsFileIsNotUtf8() throws IOException {
     write(SETTINGS, "");
+    Files.writeString(folder.resolve(SETTINGS), FROM + "name=Müller\nlanguage=de", ISO_8859_1);
 
-    Files.writeString(folder.resolve(SETTINGS), FROM + "name=Müller €\nlanguage=de", windows);
-    assertThat(load().email("receipt", TEE).text()).contains("bei Müller €.");
+    assertWaits(load(), "brand.properties: unknown character encoding");
+  }
 
-    Files.writeString(folder.resolve(SETTINGS), FROM + "name=Ma³y\nlanguage=pl", windows);
-    assertWaits(load(), "line 2: unknown character encoding");
+  @Test
+  void emailsWaitWhileItsLabelsAreNotUtf8() throws IOException {
+    write(SETTINGS, FROM);
+    Path labels =
+        Files.createDirectories(folder.resolve("brands/tee/sv")).resolve("labels.properties");
+    Files.writeString(labels, "receipt.subject=Tack för köpet", ISO_8859_1);
 
-    Files.writeString(folder.resolve(SETTINGS), FROM + "name=Чай", Charset.forName("windows-1251"));
-    assertWaits(load(), "line 2: unknown character encoding");
+    assertWaits(load(), "labels.properties: unknown character encoding");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -18,6 +19,7 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
+import id.kabar.notification.store.FailureReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.FileSystemUtils;
@@ -307,6 +310,28 @@ class FolderKindTest {
     assertThat(content.templates.usableKinds(null)).contains("new").doesNotContain("half");
     assertThat(content.templates.run().toString())
         .contains("Old receipt/ is not used", "newsletter/ is not used", "refund/subject.txt");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"de/ready/body.txt", "de/partials/note.txt"})
+  void languageInAnotherEncodingWaitsInsteadOfUsingAnother(String file) throws IOException {
+    writeKind("en/ready", "Ready", "Text");
+    writeKind("de/ready", "Bereit", "${name} {{>note}}");
+    write("de/partials/note.txt", "Text");
+    Files.writeString(folder.resolve(file), "Grüße", ISO_8859_1);
+    GivenContent content = loadWithReceipt();
+
+    assertThatExceptionOfType(RenderFailed.class)
+        .isThrownBy(() -> email(content, "ready", "'customerLocale': 'de-AT'"))
+        .withMessageContainingAll(file, "save the file as UTF-8")
+        .matches(failure -> failure.reason() == FailureReason.TEMPLATES_MISSING);
+    assertThat(email(content, "ready", "'customerLocale': 'fr'").subject()).isEqualTo("Ready");
+    assertThat(content.templates.usableKinds(null)).doesNotContain("ready");
+
+    write(file, "Grüße");
+    content.templates.reload();
+    assertThat(email(content, "ready", "'customerLocale': 'de-AT'").text()).contains("Grüße");
+    assertThat(content.templates.usableKinds(null)).contains("ready");
   }
 
   @Test

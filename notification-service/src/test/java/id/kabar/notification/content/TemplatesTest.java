@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -147,13 +148,7 @@ class TemplatesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8, false",
-    "UTF-8, true",
-    "UTF-16LE, true",
-    "UTF-16BE, true",
-    "windows-1252, false"
-  })
+  @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
   void readsFilesSavedOnWindows(Charset charset, boolean byteOrderMark) throws IOException {
     String text = "{{#customerName}}\r\nCafé – 5 €\r\n{{/customerName}}\r\n";
     Files.delete(folder.resolve("id/body.txt"));
@@ -161,11 +156,34 @@ class TemplatesTest {
     assertThat(receipt(load(), "id").text()).isEqualTo("Café – 5 €\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "id/body.txt, windows-1252, Café",
+    "id/body.txt, windows-1250, Zapłacono",
+    "id/body.txt, UTF-16LE, Halo",
+    "id/body.txt, UTF-32LE, \ufeffHalo",
+    "id/body.txt, ISO-8859-1, ÿþH", // a byte order mark and half a character
+    "partials/footer.txt, windows-1252, Café",
+    "de/labels.properties, windows-1252, receipt.subject=Grüße"
+  })
+  void rejectsAFileInAnotherEncoding(String file, Charset charset, String text) throws IOException {
+    write(file, text.getBytes(charset));
+    assertThatThrownBy(this::load).hasMessageContainingAll(file + ": ", "save the file as UTF-8");
+  }
+
   @Test
-  void doesNotGuessAnAmbiguousEncoding() throws IOException {
-    writeEmail("pl", "Paid");
-    write("pl/body.txt", "\nZapłacono".getBytes(Charset.forName("windows-1250")));
-    assertThatThrownBy(this::load).hasMessageContainingAll("pl/body.txt, line 2", "UTF-8");
+  void newLabelsInAnotherEncodingHoldBackOnlyTheirLanguage() throws IOException {
+    GivenContent content = load();
+    write("de/labels.properties", "receipt.subject=Grüße".getBytes(ISO_8859_1));
+    content.templates.reload();
+
+    assertThatThrownBy(() -> receipt(content, "de-AT"))
+        .hasMessageContainingAll("Waiting", "de/labels.properties");
+    assertThat(receipt(content, "en").subject()).startsWith("Payment received");
+
+    write("de/labels.properties", "receipt.subject=Grüße");
+    content.templates.reload();
+    assertThat(receipt(content, "de-AT").subject()).isEqualTo("Grüße");
   }
 
   @ParameterizedTest

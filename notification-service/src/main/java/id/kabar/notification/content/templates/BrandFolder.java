@@ -1,7 +1,7 @@
 package id.kabar.notification.content.templates;
 
+import id.kabar.support.configuration.TemplateRules;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public record BrandFolder(Path path) {
 
   static final String PARENT = "brands";
-  private static final String SETTINGS = "brand.properties";
+  private static final String SETTINGS = TemplateRules.BRAND_SETTINGS;
 
   /** Where the settings of a brand belong, inside the template folder. */
   public static String settingsOf(String brand) {
@@ -29,11 +29,9 @@ public record BrandFolder(Path path) {
    * Reads its settings.
    *
    * @param parser throws {@link IllegalArgumentException} for an invalid one
-   * @param language that the parsed settings name; it decides whether the file may be in
-   *     Windows-1252
    * @throws InvalidTemplate if the file is missing or invalid
    */
-  public <T> T settings(Function<List<Property>, T> parser, Function<T, Locale> language) {
+  public <T> T settings(Function<List<Property>, T> parser) {
     if (!TemplateCatalog.isKindName(name())) {
       throw new InvalidTemplate(
           path + " is not used: the name of a brand has only a-z, 0-9, - and _");
@@ -45,10 +43,7 @@ public record BrandFolder(Path path) {
               .filter(each -> SETTINGS.equalsIgnoreCase(String.valueOf(each.getFileName())))
               .findFirst()
               .orElse(file);
-      ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-      T draft = parser.apply(Property.in(new TemplateFile(file.toString(), "en", bytes, null)));
-      String own = language.apply(draft).getLanguage();
-      return parser.apply(Property.in(new TemplateFile(file.toString(), own, bytes, null)));
+      return parser.apply(Property.in(TemplateFile.of(file.toString(), Files.readAllBytes(file))));
     } catch (NoSuchFileException e) {
       throw new InvalidTemplate(file + " is missing");
     } catch (IOException e) {

@@ -1,8 +1,8 @@
 package id.kabar.notification.content.templates;
 
+import id.kabar.support.configuration.TemplateRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class BuiltInTemplates {
           new PathMatchingResourcePatternResolver().getResources("classpath*:" + ROOT + "**")) {
         String url = resource.getURL().toString();
         String path = url.substring(url.lastIndexOf("/" + ROOT) + 1 + ROOT.length());
-        if ((TemplateFolder.isTemplate(path)
+        if ((TemplateRules.isTemplate(path)
                 || (path.startsWith(LANGUAGES) && path.endsWith(".properties")))
             && replaced.stream().noneMatch(kind -> path.contains("/" + kind + "/"))) {
           add(path, resource.getContentAsByteArray());
@@ -48,7 +48,7 @@ public final class BuiltInTemplates {
   }
 
   private void add(String path, byte[] content) {
-    var file = new TemplateFile("classpath:" + ROOT + path, "", ByteBuffer.wrap(content), null);
+    var file = TemplateFile.of("classpath:" + ROOT + path, content);
     if (path.startsWith(KINDS)) {
       kinds.put(path.substring(KINDS.length()), file);
     } else if (path.startsWith(LANGUAGES)) {

@@ -53,6 +53,9 @@ public final class TemplateCatalog {
   /** The first error of each kind. */
   private final Map<String, String> errors = new TreeMap<>();
 
+  /** By kind and language, the error of an undecodable folder without previous templates. */
+  private final Map<String, Map<Locale, String>> undecodable = new HashMap<>();
+
   private final Set<String> incomplete = new TreeSet<>();
   private final List<String> warnings = new ArrayList<>();
   private final TemplateFolder shop;
@@ -126,6 +129,11 @@ public final class TemplateCatalog {
                   ? String.valueOf(e.getMessage())
                   : folder.location() + ": " + e);
           template = previous.getOrDefault(folder.kind(), Map.of()).get(folder.language());
+          if (template == null && e instanceof InvalidTemplate.Undecodable) {
+            undecodable
+                .computeIfAbsent(folder.kind(), _ -> new HashMap<>())
+                .putIfAbsent(languageOf(folder), String.valueOf(e.getMessage()));
+          }
         }
         if (template == null) {
           incomplete.add(folder.kind());
@@ -168,12 +176,15 @@ public final class TemplateCatalog {
               + String.join(" and no ", files.inEnglish())
               + ", so its emails are partly in English");
     }
-    Locale language = folder.hasLanguage() ? folder.language() : languages.defaultLanguage();
     Map<String, Object> ofClass = variables.ofClasses().get(folder.kind());
     ObjectNode example =
         ofClass == null ? source.example(folder).map(TemplateFile::json).orElse(null) : null;
-    return new TemplateCompiler(shop, translations, language, ofClass == null)
+    return new TemplateCompiler(shop, translations, languageOf(folder), ofClass == null)
         .compile(files, ofClass == null ? variables.ofFolder().apply(example) : ofClass, example);
+  }
+
+  private Locale languageOf(KindFolder folder) {
+    return folder.hasLanguage() ? folder.language() : languages.defaultLanguage();
   }
 
   /** The content of each built-in file in the languages in use, by its path in a shop's folder. */
@@ -204,6 +215,27 @@ public final class TemplateCatalog {
   /** The kinds that have an invalid folder without previous templates. */
   public Set<String> incompleteKinds() {
     return new TreeSet<>(incomplete);
+  }
+
+  /** The kinds of which a language may have an {@link #encodingError}. */
+  public Set<String> undecodableKinds() {
+    return Set.copyOf(undecodable.keySet());
+  }
+
+  /** Returns why an email must wait, where {@link #select} would pass over its language. */
+  public Optional<String> encodingError(String kind, @Nullable Locale requested) {
+    Map<Locale, String> failed = undecodable.getOrDefault(kind, Map.of());
+    if (failed.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Locale> usable = inAllLanguages(kind).stream().map(EmailTemplate::language).toList();
+    List<Locale> all = Stream.concat(usable.stream(), failed.keySet().stream()).toList();
+    return languages
+        .preferred(requested)
+        .flatMap(locale -> languages.closest(all, locale).stream())
+        .findFirst()
+        .filter(language -> !usable.contains(language))
+        .map(failed::get);
   }
 
   /** Describes folders that are never used, or not as their author may expect. */

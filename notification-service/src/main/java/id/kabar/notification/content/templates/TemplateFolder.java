@@ -1,10 +1,11 @@
 package id.kabar.notification.content.templates;
 
+import static id.kabar.support.configuration.TemplateRules.OF_KIND;
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.support.configuration.TemplateRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,7 +32,7 @@ public final class TemplateFolder {
   public static final TemplateFolder EMPTY = new TemplateFolder(Map.of());
 
   static final String PARTIALS = "partials";
-  static final String LABELS = "labels.properties";
+  static final String LABELS = TemplateRules.LABELS;
 
   /** Its templates may be directly in the language folder. */
   private static final String DEFAULT_KIND = "receipt";
@@ -39,14 +41,6 @@ public final class TemplateFolder {
   private static final Pattern LIKE_ATTACHMENTS = Pattern.compile("(?i)att?ache?ments?");
   private static final String EXAMPLE = "example.json";
   private static final String REQUIRED = "required.txt";
-
-  private static final String PART =
-      "(subject\\.txt|body\\.txt|body\\.html|example\\.json|required\\.txt)";
-  private static final Pattern OF_KIND = Pattern.compile(PART);
-  private static final Pattern TEMPLATE =
-      Pattern.compile(
-          "([^/]+/){1,2}" + PART + "|([^/]+/)?partials/[^/]+\\.(txt|html)|[^/]+/" + LABELS,
-          Pattern.CASE_INSENSITIVE);
 
   private static final Set<String> SYSTEM_FOLDERS = Set.of("lost+found", "__MACOSX", "@eaDir");
 
@@ -66,10 +60,6 @@ public final class TemplateFolder {
 
   TemplateFolder(Map<String, TemplateFile> files) {
     this.files = files;
-  }
-
-  static boolean isTemplate(String path) {
-    return TEMPLATE.matcher(path).matches();
   }
 
   /** Returns the templates of both folders. This one wins: by file, and for labels by key. */
@@ -167,7 +157,7 @@ public final class TemplateFolder {
       if (name.equalsIgnoreCase(ATTACHMENTS)) { // if it is no folder, reading it reports that
         addAttachments(prefix, entry);
       } else if (!Files.isDirectory(entry)) {
-        if (isTemplate(path)) {
+        if (TemplateRules.isTemplate(path)) {
           addFile(path, entry);
         } else if (prefix.equalsIgnoreCase(BrandFolder.PARENT + "/")
             && name.endsWith(".properties")) {
@@ -238,11 +228,9 @@ public final class TemplateFolder {
     if (key == null) {
       return;
     }
-    String language =
-        key.startsWith(PARTIALS) ? "" : Languages.parse(key.split("/", 2)[0]).getLanguage();
-    var file = new TemplateFile(location, language, ByteBuffer.wrap(content), null);
+    TemplateFile file = TemplateFile.of(location, content);
     TemplateFile other = files.put(key, file);
-    if (other != null && !other.bytes().equals(file.bytes())) {
+    if (other != null && !Objects.equals(other.content(), file.content())) {
       String error =
           location + " and " + other.location() + " define the same template; remove one of them";
       files.put(key, TemplateFile.unusable(location, error));

@@ -42,7 +42,7 @@ final class TemplateValidator {
     try {
       return validateTags(file, outer);
     } catch (InvalidTemplate e) {
-      throw foreign.isEmpty()
+      throw foreign.isEmpty() || e instanceof InvalidTemplate.Undecodable
           ? e
           : new InvalidTemplate(String.join(". ", foreign) + ". " + e.getMessage());
     }

@@ -47,7 +47,8 @@ final class Translations {
         addIfTranslated(language);
       } catch (InvalidTemplate e) {
         warnings.add(String.valueOf(e.getMessage()));
-        if (previous != null && previous.languages.contains(language)) {
+        if (e instanceof InvalidTemplate.Undecodable
+            || (previous != null && previous.languages.contains(language))) {
           languages.add(language);
         }
       }
