@@ -19,6 +19,10 @@
 
 	<dependencies>
 		<dependency>
+			<groupId>id.kabar</groupId>
+			<artifactId>email-formats</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-jdbc</artifactId>
 		</dependency>

@@ -15,7 +15,7 @@ import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** Settings of a released version go on working, or the service names what replaced them. */
+/** The service still reads every setting of the last release. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
 @Import(KafkaBroker.class)
 @ContextConfiguration(initializers = ReleasedSettings.class)

@@ -1,37 +1,21 @@
 package id.kabar.notification.settings;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** Rejects settings that would break a guarantee, and logs settings that are obsolete. */
+/** Rejects settings that would break a guarantee. */
 @Component
 class SettingsCheck {
-
-  private static final Logger log = LoggerFactory.getLogger(SettingsCheck.class);
 
   /** Instances share the rate, and one that finishes no email for minutes reports not ready. */
   private static final double MIN_RATE_LIMIT = 0.1;
 
-  private static final Map<String, String> OBSOLETE =
-      Map.of(
-          "notification.listener.hold", "events no longer block their partition",
-          "notification.dead-letters.replay-horizon", "every open dead letter can be replayed",
-          "notification.dead-letters.replays-under-way", "replays no longer pass through Kafka",
-          "notification.redrive.probe-pause",
-              "use resilience4j.circuitbreaker.instances.email.wait-duration-in-open-state",
-          "notification.redrive.report-every", "instances share one circuit breaker",
-          "notification.topics.partitions", "use relay.topics.partitions of outbox-relay");
-
   SettingsCheck(NotificationSettings settings, EmailSettings email, Environment environment) {
-    Binder explicit = Binder.get(environment);
-    checkProvider(email, explicit);
+    checkProvider(email, Binder.get(environment));
     checkCounts(settings);
     require(
         settings.deadLetters().publishTimeout().toSeconds() >= 1,
@@ -48,7 +32,6 @@ class SettingsCheck {
             + redelivery.toDays()
             + " days (notification.topics.retention plus notification.topics.dead-letter-retention),"
             + " and a pruned event would be sent again: set at least that.");
-    logObsolete(explicit);
   }
 
   private static void checkProvider(EmailSettings email, Binder explicit) {
@@ -90,18 +73,6 @@ class SettingsCheck {
   private static void require(boolean valid, String property, Object value, String reason) {
     if (!valid) {
       throw new InvalidConfigurationPropertyValueException(property, value, reason);
-    }
-  }
-
-  private static void logObsolete(Binder explicit) {
-    List<String> set =
-        OBSOLETE.entrySet().stream()
-            .filter(each -> explicit.bind(each.getKey(), String.class).isBound())
-            .map(each -> each.getKey() + " (" + each.getValue() + ")")
-            .sorted()
-            .toList();
-    if (!set.isEmpty()) {
-      log.warn("Ignoring obsolete settings: {}", String.join("; ", set));
     }
   }
 }

@@ -12,7 +12,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.ContextConfiguration;
 
-/** Settings of a released version go on working, or the service names what replaced them. */
+/** The service still reads every setting of the last release. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
 @Import({NotificationsDatabase.class, KafkaBroker.class})
 @ContextConfiguration(initializers = ReleasedSettings.class)

@@ -3,20 +3,16 @@ package id.kabar.notification.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.test.context.ConfigDataApplicationContextInitializer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /** Settings that would break a guarantee stop the startup. */
-@ExtendWith(OutputCaptureExtension.class)
 class SettingsCheckTest {
 
   @Configuration(proxyBeanMethods = false)
@@ -74,16 +70,6 @@ class SettingsCheckTest {
                 assertThat(context.getStartupFailure())
                     .hasStackTraceContaining("notification.outage.dead-letter-after")
                     .hasStackTraceContaining("as in 60s"));
-  }
-
-  @Test
-  void settingsWithoutAPurposeAreAcceptedAndNamed(CapturedOutput output) {
-    service
-        .withPropertyValues("notification.listener.hold=90s", "notification.redrive.probe-pause=2s")
-        .run(context -> assertThat(context).hasNotFailed());
-    assertThat(output.getAll())
-        .contains("notification.listener.hold (events no longer")
-        .contains("notification.redrive.probe-pause (use resilience4j.circuitbreaker");
   }
 
   @ParameterizedTest

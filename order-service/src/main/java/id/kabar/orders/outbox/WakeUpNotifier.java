@@ -12,15 +12,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import java.util.Properties;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
-import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
@@ -53,8 +50,7 @@ class WakeUpNotifier {
       JdbcConnectionDetails database,
       DataSource dataSource,
       OutboxSettings settings,
-      MeterRegistry metrics,
-      Environment environment)
+      MeterRegistry metrics)
       throws SQLException {
     HikariDataSource pool = dataSource.unwrap(HikariDataSource.class);
     this.database = database;
@@ -62,13 +58,6 @@ class WakeUpNotifier {
     this.timing = new WakeUpTiming(this.settings.maxInterval(), () -> usageByOthers(pool));
     this.sent = metrics.counter("outbox.doorbell.rings");
     this.failed = metrics.counter("outbox.doorbell.losses");
-    for (String obsolete : List.of("outbox.wake-up.max-delay", "outbox.doorbell.pause")) {
-      if (Binder.get(environment).bind(obsolete, String.class).isBound()) {
-        log.warn(
-            "Ignoring obsolete setting {}: only outbox.wake-up.max-interval delays a notification",
-            obsolete);
-      }
-    }
   }
 
   /** Call it after an event's commit, while the transaction still holds its connection. */

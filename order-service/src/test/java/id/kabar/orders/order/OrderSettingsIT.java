@@ -21,8 +21,7 @@ import tools.jackson.databind.JsonNode;
       "orders.events.addresses=false",
       "orders.events.cancellations=true",
       "orders.default-currency=EUR",
-      "orders.idempotency.keep=2h",
-      "orders.compatibility.order-not-pending=true"
+      "orders.idempotency.retention=2h"
     })
 @Tag("slow")
 class OrderSettingsIT {
@@ -112,15 +111,6 @@ class OrderSettingsIT {
   @Test
   void orderWithoutACurrencyHasTheConfiguredOne() {
     assertThat(shop.post("/orders", Shop.ORDER).text("currency")).isEqualTo("EUR");
-  }
-
-  @Test
-  void secondPaymentHasTheOlderProblemType() {
-    Response second = shop.pay(shop.pay(shop.placeOrder()).text("id"));
-
-    assertThat(second.status()).isEqualTo(409);
-    assertThat(second.header("Content-Type")).contains("application/problem+json");
-    assertThat(second.type()).isEqualTo("order-not-pending");
   }
 
   @Test

@@ -27,15 +27,9 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.mock.env.MockEnvironment;
 import org.springframework.util.unit.DataSize;
 
 class WakeUpNotifierIT {
@@ -44,7 +38,6 @@ class WakeUpNotifierIT {
 
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final List<WakeUpNotifier> notifiers = new ArrayList<>();
-  private final MockEnvironment environment = new MockEnvironment();
   private int activeConnections = 1;
 
   @BeforeAll
@@ -80,17 +73,6 @@ class WakeUpNotifierIT {
 
       await().untilAsserted(() -> assertThat(listener.received()).isGreaterThan(before));
     }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"outbox.wake-up.max-delay", "outbox.doorbell.pause"})
-  @ExtendWith(OutputCaptureExtension.class)
-  void logsTheObsoleteDelay(String setting, CapturedOutput output) throws SQLException {
-    environment.setProperty(setting, "4ms");
-
-    notifier(false);
-
-    assertThat(output).contains("Ignoring obsolete setting", setting);
   }
 
   @Test
@@ -179,7 +161,7 @@ class WakeUpNotifierIT {
           }
         };
     pool.setMaximumPoolSize(10);
-    WakeUpNotifier notifier = new WakeUpNotifier(database, pool, settings, metrics, environment);
+    WakeUpNotifier notifier = new WakeUpNotifier(database, pool, settings, metrics);
     notifiers.add(notifier);
     notifier.open();
     return notifier;

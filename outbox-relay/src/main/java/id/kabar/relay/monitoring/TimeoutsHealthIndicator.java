@@ -33,7 +33,7 @@ record TimeoutsHealthIndicator(RelaySettings settings, RelayMetrics metrics)
     return health
         .withDetail("relay.timeouts.max-block", RelaySettings.text(timeouts.maxBlock()))
         .withDetail("relay.timeouts.delivery", RelaySettings.text(timeouts.delivery()))
-        .withDetail("relay.timeouts.round", RelaySettings.text(timeouts.batch()))
+        .withDetail("relay.timeouts.batch", RelaySettings.text(timeouts.batch()))
         .withDetail("relay.timeouts.session", RelaySettings.text(timeouts.session()))
         .withDetail("longestSendMillis", maxSendTime.toMillis())
         .build();

@@ -26,7 +26,7 @@ class TimeoutsHealthIndicatorTest {
         .containsOnly(
             entry("relay.timeouts.max-block", "5s"),
             entry("relay.timeouts.delivery", "10s"),
-            entry("relay.timeouts.round", "12500ms"),
+            entry("relay.timeouts.batch", "12500ms"),
             entry("relay.timeouts.session", "20s"),
             entry("longestSendMillis", 19_999L));
   }

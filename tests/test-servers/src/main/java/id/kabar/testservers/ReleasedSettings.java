@@ -12,18 +12,14 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
-/**
- * Gives a service the settings of all released versions, and records which of them it reads. An
- * obsolete setting is read too, to log its replacement.
- */
+/** Gives a service the settings of the last release, and records which of them it reads. */
 public final class ReleasedSettings
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
   /** A control: if this one were read, the record would prove nothing. */
   public static final String NEVER_READ = "a.setting.that.never.was";
 
-  private static final String FILES = "classpath*:released/*-settings.properties";
-  private static final String ALIASES = "META-INF/kabar/setting-aliases.properties";
+  private static final String FILE = "released/8cfdbbd-settings.properties";
 
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
 
@@ -31,21 +27,13 @@ public final class ReleasedSettings
   public void initialize(ConfigurableApplicationContext context) {
     Map<String, Object> settings = new HashMap<>(Map.of(NEVER_READ, "1"));
     try {
-      // A service resolves its aliases before initializers run.
-      Map<Object, Object> documentedNames = new HashMap<>();
-      PropertiesLoaderUtils.loadAllProperties(ALIASES)
-          .forEach((name, alias) -> documentedNames.put(alias, name));
-      for (var file : context.getResources(FILES)) {
-        PropertiesLoaderUtils.loadProperties(file)
-            .forEach(
-                (name, value) ->
-                    settings.put(documentedNames.getOrDefault(name, name).toString(), value));
-      }
+      PropertiesLoaderUtils.loadAllProperties(FILE)
+          .forEach((name, value) -> settings.put(name.toString(), value));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     if (settings.size() == 1) {
-      throw new IllegalStateException("No settings found in " + FILES);
+      throw new IllegalStateException("No settings found in " + FILE);
     }
     unread.addAll(settings.keySet());
     context.getEnvironment().getPropertySources().addFirst(noticing(settings));

@@ -1,8 +1,5 @@
 package id.kabar.support.settings;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,11 +36,5 @@ final class SettingText {
 
   static String trim(String text) {
     return PADDING.matcher(text).replaceAll("");
-  }
-
-  /** Editors save properties files as UTF-8, and Spring reads them as ISO 8859-1. */
-  static String asUtf8(String text) {
-    String decoded = new String(text.getBytes(ISO_8859_1), UTF_8);
-    return new String(decoded.getBytes(UTF_8), ISO_8859_1).equals(text) ? decoded : text;
   }
 }

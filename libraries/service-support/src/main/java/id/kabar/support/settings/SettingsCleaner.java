@@ -1,11 +1,5 @@
 package id.kabar.support.settings;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,7 +25,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Replaces each property source that has blank, padded or quoted values with a clean copy, and then
- * applies the aliases. A blank value is removed, so the next source or the default applies.
+ * checks the result. A blank value is removed, so the next source or the default applies.
  */
 final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
 
@@ -44,8 +38,6 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
   private static final Pattern NEVER_UNSET = Pattern.compile("(?i)orders.access.keys.*");
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:${}]+)}");
-  private static final Path RAW_ENVIRONMENT = Path.of("/proc/self/environ");
-  private static final char UNDECODABLE = 0xFFFD;
 
   private final Log log;
 
@@ -72,7 +64,7 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
       }
     }
     copies.forEach(copy -> environment.getPropertySources().replace(copy.getName(), copy));
-    SettingAliases.apply(environment.getPropertySources(), SettingAliases.load());
+    SettingsGuard.check(environment);
   }
 
   private Map<String, String> changesIn(
@@ -85,13 +77,13 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
       }
       if (source.getProperty(name) instanceof CharSequence value
           && !VERBATIM.matcher(name).matches()) {
-        String decoded = decode(source, name, value.toString());
+        String saved = value.toString();
         // A secret file has no syntax: its quotes and number signs belong to the value.
         String clean =
             source instanceof ConfigTreePropertySource
-                ? SettingText.trim(decoded)
-                : SettingText.clean(decoded);
-        if (!clean.equals(SettingText.trim(decoded))) {
+                ? SettingText.trim(saved)
+                : SettingText.clean(saved);
+        if (!clean.equals(SettingText.trim(saved))) {
           log.info("Ignoring the quotes or the comment in the value of " + name);
         }
         clean = withoutBlankPlaceholders(clean, environment);
@@ -101,28 +93,6 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
       }
     }
     return changes;
-  }
-
-  private static String decode(PropertySource<?> source, String name, String value) {
-    if (source instanceof SystemEnvironmentPropertySource && value.indexOf(UNDECODABLE) >= 0) {
-      return utf8Variable(name).orElse(value);
-    }
-    return source.getName().contains(".properties") ? SettingText.asUtf8(value) : value;
-  }
-
-  /** Without a UTF-8 locale, as in most containers, the JVM loses non-ASCII characters. */
-  private static Optional<String> utf8Variable(String name) {
-    if (!Files.isReadable(RAW_ENVIRONMENT)) {
-      return Optional.empty();
-    }
-    try {
-      return Stream.of(new String(Files.readAllBytes(RAW_ENVIRONMENT), UTF_8).split("\0", -1))
-          .filter(entry -> entry.startsWith(name + "="))
-          .map(entry -> entry.substring(name.length() + 1))
-          .findFirst();
-    } catch (IOException e) {
-      throw new UncheckedIOException("Failed to read " + name + " as UTF-8; set LANG=C.UTF-8", e);
-    }
   }
 
   /** Once a blank variable is removed, Spring would bind its placeholder as literal text. */

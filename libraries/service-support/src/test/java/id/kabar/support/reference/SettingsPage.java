@@ -3,12 +3,12 @@ package id.kabar.support.reference;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.function.Predicate.not;
 
+import id.kabar.support.configuration.SettingRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -17,17 +17,15 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.config.YamlPropertiesFactoryBean;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.FileSystemResource;
-import org.springframework.core.io.support.PropertiesLoaderUtils;
 import org.springframework.util.StringUtils;
 
-/** The reference page of one service: its records, aliases and application.yaml. */
+/** The reference page of one service: its records and application.yaml. */
 final class SettingsPage {
 
   private static final List<String> SHARED_MODULES = List.of("operator-access", "service-support");
 
   private final String service;
   private final List<Setting> settings = new ArrayList<>();
-  private final Map<String, String> aliases = new TreeMap<>();
   private final Map<String, String> yaml = new TreeMap<>();
 
   SettingsPage(Path root, String service) throws IOException {
@@ -40,9 +38,6 @@ final class SettingsPage {
       settings.addAll(SettingsRecords.of(root.resolve("libraries/email-providers")));
     }
     Path resources = root.resolve(service).resolve("src/main/resources");
-    PropertiesLoaderUtils.loadProperties(
-            new FileSystemResource(resources.resolve("META-INF/kabar/setting-aliases.properties")))
-        .forEach((name, alias) -> aliases.put(name.toString(), alias.toString()));
     var defaults = new YamlPropertiesFactoryBean();
     defaults.setResources(new FileSystemResource(resources.resolve("application.yaml")));
     Objects.requireNonNull(defaults.getObject())
@@ -51,11 +46,6 @@ final class SettingsPage {
 
   List<Setting> settings() {
     return settings;
-  }
-
-  /** The aliases, by documented name. */
-  Map<String, String> aliases() {
-    return aliases;
   }
 
   String markdown() throws IOException {
@@ -110,10 +100,9 @@ final class SettingsPage {
 
   private String row(Setting setting) {
     String name = setting.name();
-    String variable = name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
+    String variable = SettingRules.variable(name);
     String meaning =
         StringUtils.capitalize(setting.meaning()).replaceFirst("\\.?$", ".").replace("|", "\\|");
-    String alias = aliases.containsKey(name) ? " Also named `" + aliases.get(name) + "`." : "";
     return "| `"
         + name
         + "`<br>`"
@@ -122,7 +111,6 @@ final class SettingsPage {
         + defaultOf(setting)
         + " | "
         + meaning
-        + alias
         + " |\n";
   }
 

@@ -3,9 +3,12 @@ package id.kabar.support.reference;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.support.configuration.SettingRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,14 +33,25 @@ class SettingsReferenceTest {
         .filteredOn(setting -> setting.meaning().isEmpty())
         .as("settings without a @param tag")
         .isEmpty();
-    assertThat(page.settings())
-        .extracting(Setting::name)
-        .as("the records bind each documented name, and no alias")
-        .containsAll(page.aliases().keySet())
-        .doesNotContainAnyElementsOf(page.aliases().values());
     assertThat(file)
         .as("Stale; run %s", REGENERATE)
         .usingCharset(UTF_8)
         .hasContent(page.markdown());
+  }
+
+  @Test
+  void everyOldNameHasADocumentedSuccessor() throws IOException {
+    var pages = new StringBuilder();
+    for (String service : List.of("order-service", "outbox-relay", "notification-service")) {
+      pages.append(Files.readString(ROOT.resolve("docs/reference/settings-" + service + ".md")));
+    }
+
+    assertThat(SettingRules.successors())
+        .hasSize(33)
+        .allSatisfy(
+            (old, successor) ->
+                assertThat(pages)
+                    .contains("| `" + successor + "`")
+                    .doesNotContain("`" + old + "`"));
   }
 }

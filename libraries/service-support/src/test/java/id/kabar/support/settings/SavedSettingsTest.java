@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +45,7 @@ class SavedSettingsTest {
       @Nullable Duration retention) {}
 
   @EnableConfigurationProperties(Shop.class)
-  static class Application {
-
-    /** Prints the name in a form that does not depend on the locale. */
-    static void main(String[] arguments) {
-      System.out.println(URLEncoder.encode(start(System.getenv(), arguments).toString(), UTF_8));
-    }
-  }
+  static class Application {}
 
   @TempDir Path folder;
 
@@ -110,20 +104,37 @@ class SavedSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "ISO-8859-1"})
-  void readsAPropertiesFileSavedOnWindows(Charset encoding) throws IOException {
-    String byteOrderMark = encoding.equals(UTF_8) ? "\ufeff" : "";
-    String file = file((byteOrderMark + "shop.name=Café Müller \r\n").getBytes(encoding));
+  @ValueSource(strings = {"", "\ufeff", "\ufeff# Größe\r\n"})
+  void readsAPropertiesFileAsUtf8(String start) throws IOException {
+    String file = file((start + "shop.name=Café M\\u00fcller 東京 \r\n").getBytes(UTF_8));
 
-    assertThat(start(Map.of(), file).name()).isEqualTo("Café Müller");
+    assertThat(start(Map.of(), file).name()).isEqualTo("Café Müller 東京");
   }
 
   @Test
-  void rejectsAFileInUtf16() throws IOException {
-    String file = file("shop.name=Toko".getBytes(StandardCharsets.UTF_16));
+  void readsThePropertiesFileOfAFolderAsUtf8AndBeforeItsYaml() throws IOException {
+    Files.writeString(folder.resolve("application.properties"), "shop.name=Café");
+    Files.writeString(folder.resolve("application.yaml"), "shop: {name: Other, pool-size: 3}");
+
+    assertThat(start(Map.of(), "--spring.config.additional-location=" + folder + "/"))
+        .extracting(Shop::name, Shop::poolSize)
+        .containsExactly("Café", 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"windows-1252, Café", "UTF-16, Toko", "UTF-16LE, Toko"})
+  void rejectsAPropertiesFileInAnotherEncoding(Charset encoding, String name) throws IOException {
+    String file = file(("shop.name=" + name).getBytes(encoding));
 
     assertThatThrownBy(() -> start(Map.of(), file))
         .hasMessageContainingAll("shop.properties", "Save it as UTF-8");
+  }
+
+  @Test
+  void readsAPropertiesFileInTheEncodingThatItsImportNames() throws IOException {
+    String file = file("shop.name=5 €".getBytes(Charset.forName("windows-1252")));
+
+    assertThat(start(Map.of(), file + "[encoding=windows-1252]").name()).isEqualTo("5 €");
   }
 
   @Test
@@ -134,24 +145,32 @@ class SavedSettingsTest {
         .isEqualTo("'secret'  # 1");
   }
 
-  @Test
-  void readsUtf8VariablesWithoutALocale() throws Exception {
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    Process process =
-        new ProcessBuilder(
-                "sh",
-                "-c",
-                "SHOP_NAME=$(printf 'Caf\\303\\251') LC_ALL=C exec \"$@\"",
-                "sh",
-                java.toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Application.class.getName())
-            .redirectErrorStream(true)
-            .start();
+  @ParameterizedTest
+  @ValueSource(strings = {"EMAIL_SHOP_NAME", "SPRING_MAIL_PASSWORD", "orders.shop-outbox.password"})
+  void rejectsAnUndecodedCharacterWithoutShowingTheValue(String name) {
+    assertThatThrownBy(() -> start(Map.of(name, "Caf\ufffd\ufffd")))
+        .hasMessageContainingAll(name, "LANG=C.UTF-8")
+        .hasMessageNotContaining("Caf");
+  }
 
-    assertThat(process.getInputStream()).asString(UTF_8).contains("Caf%C3%A9");
+  @Test
+  void anUndecodedCharacterOfAnotherVariableCountsOnlyInAPlaceholder() {
+    Map<String, String> variables = Map.of("OWNER", "Jos\ufffd", "EMAIL", "jos\ufffd@example.com");
+
+    assertThat(start(variables).name()).isEqualTo("default");
+    assertThatThrownBy(() -> start(variables, "--email.shop.name=${OWNER}"))
+        .hasMessageContainingAll("email.shop.name", "LANG=C.UTF-8");
+  }
+
+  @Test
+  void rejectsASecretInAnotherEncodingButNotAKeyStore() throws IOException {
+    String tree = "--spring.config.import=configtree:" + folder + "/";
+    Files.write(folder.resolve("server.p12"), new byte[] {0x30, (byte) 0x82, 0, 2});
+    assertThat(start(Map.of(), tree).name()).isEqualTo("default");
+
+    Files.writeString(folder.resolve("spring.mail.password"), "Käse", StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> start(Map.of(), tree))
+        .hasMessageContainingAll("spring.mail.password", "UTF-8");
   }
 
   @ParameterizedTest
@@ -177,33 +196,64 @@ class SavedSettingsTest {
         .doesNotContain("shop.delay");
   }
 
-  @Test
-  void anAliasHasThePrecedenceOfItsSource() throws IOException {
-    Map<String, String> variables = Map.of("SHOP_DEADLINE", "'7s'");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "EMAIL_REMEMBERS_KEYS",
+        "EMAIL_REMEMBERSKEYS",
+        "email_remembers_keys",
+        "email.remembers-keys"
+      })
+  void rejectsAnOldVariableEvenBesideItsSuccessor(String name) {
+    assertThatThrownBy(() -> start(Map.of(name, "false", "EMAIL_IDEMPOTENCY_KEYS", "false")))
+        .hasMessageContainingAll("email.remembers-keys", "email.idempotency-keys");
+  }
 
-    assertThat(start(variables, file("shop.timeout=5s".getBytes(UTF_8))).timeout()).hasSeconds(7);
-    assertThat(start(variables, "--shop.timeout=9s").timeout()).hasSeconds(9);
+  @ParameterizedTest
+  @ValueSource(strings = {"remembers-keys", "remembersKeys", "remembers_keys", "REMEMBERSKEYS"})
+  void rejectsAnOldNameInEverySource(String key) throws IOException {
+    Path yaml = Files.writeString(folder.resolve("shop.yaml"), "email:\n  " + key + ": false");
+    Path tree = Files.createDirectory(folder.resolve("tree"));
+    Files.writeString(tree.resolve("email." + key), "false");
+
+    for (String argument :
+        List.of(
+            "--email." + key + "=false",
+            "--spring.application.json={\"email\": {\"" + key + "\": false}}",
+            "--spring.config.import=file:" + yaml,
+            "--spring.config.import=configtree:" + tree + "/",
+            file(("email." + key + "=false").getBytes(UTF_8)))) {
+      assertThatThrownBy(() -> start(Map.of(), argument), argument)
+          .hasMessageContaining("email.idempotency-keys");
+    }
   }
 
   @Test
-  void theDocumentedNameOverridesAnAliasInTheSameSource() {
-    assertThat(start(Map.of("SHOP_DEADLINE", "7s", "SHOP_TIMEOUT", "9s")).timeout()).hasSeconds(9);
+  void namesEveryOldNameWithItsPlaceAndItsSuccessor() throws IOException {
+    String file = file("shop.name=Café \nrelay.poll.first=5ms".getBytes(UTF_8));
+
+    assertThatThrownBy(() -> start(Map.of("OUTBOX_DOORBELL_ENABLED", "false"), file))
+        .hasMessageContainingAll("shop.properties", "2:18", "relay.poll.min-interval")
+        .hasMessageContainingAll("OUTBOX_DOORBELL_ENABLED", "OUTBOX_WAKE_UP_ENABLED");
   }
 
   @Test
-  void anErrorNamesTheSettingAndTheLineOfItsAlias() throws IOException {
-    String file = file("shop.name=Toko\nshop.deadline=soon".getBytes(UTF_8));
+  void aBlankOldNameIsUnset() {
+    assertThat(start(Map.of("EMAIL_DEADLINE", "''")).name()).isEqualTo("default");
+  }
+
+  @Test
+  void anErrorNamesTheLineOfACleanedValue() throws IOException {
+    String file = file("shop.name=Toko\nshop.timeout='soon'".getBytes(UTF_8));
 
     assertThatThrownBy(() -> start(Map.of(), file))
         .cause()
         .isInstanceOfSatisfying(
             BindException.class,
-            failure -> {
-              assertThat(failure.getName()).hasToString("shop.timeout");
-              assertThat(failure.getProperty().getOrigin())
-                  .asString()
-                  .contains("shop.properties", "2:15");
-            });
+            failure ->
+                assertThat(failure.getProperty().getOrigin())
+                    .asString()
+                    .contains("shop.properties", "2:14"));
   }
 
   private String file(byte[] content) throws IOException {

@@ -24,12 +24,6 @@ import org.springframework.stereotype.Component;
 @Component
 class OrderProblems implements ProblemMapper {
 
-  private final CompatibilitySettings compatibility;
-
-  OrderProblems(CompatibilitySettings compatibility) {
-    this.compatibility = compatibility;
-  }
-
   @Override
   public Optional<ProblemDetail> problemOf(Exception failure) {
     return switch (failure) {
@@ -69,17 +63,13 @@ class OrderProblems implements ProblemMapper {
     };
   }
 
-  private ProblemDetail notPending(OrderNotPending rejection, String detail) {
+  private static ProblemDetail notPending(OrderNotPending rejection, String detail) {
     if (!rejection.repeated) {
       return Problem.ORDER_NOT_PENDING.detail(detail);
     }
     Problem type =
         rejection.paidAt == null ? Problem.ORDER_ALREADY_CANCELLED : Problem.ORDER_ALREADY_PAID;
-    ProblemDetail problem = with(type.detail(detail), "paidAt", rejection.paidAt);
-    if (compatibility.orderNotPending()) {
-      problem.setType(Problem.ORDER_NOT_PENDING.type());
-    }
-    return problem;
+    return with(type.detail(detail), "paidAt", rejection.paidAt);
   }
 
   private static Problem typeOf(Mismatch.Subject subject) {
