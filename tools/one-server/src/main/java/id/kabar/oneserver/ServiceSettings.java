@@ -1,29 +1,59 @@
 package id.kabar.oneserver;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
  * The variables that Compose gives a service, from its env file and the override file. As in the
  * service, a name's case and separators do not count, and a blank value is unset.
  */
-record ServiceSettings(String service, JsonNode environment) {
+record ServiceSettings(String service, JsonNode environment, JsonNode volumes) {
 
   /** Reads the output of {@code docker compose config --format json}. */
   static ServiceSettings of(String service, JsonNode configuration) {
-    return new ServiceSettings(service, configuration.at("/services/" + service + "/environment"));
+    JsonNode own = configuration.at("/services/" + service);
+    return new ServiceSettings(service, own.path("environment"), own.path("volumes"));
   }
 
   /** The name as the owner has spelled it, with its value. */
   Optional<Map.Entry<String, String>> find(String name) {
+    return variables().filter(variable -> isSameName(variable.getKey(), name)).findFirst();
+  }
+
+  /** Those that are set. */
+  Stream<Map.Entry<String, String>> variables() {
     return environment
         .propertyStream()
-        .filter(variable -> relaxed(variable.getKey()).equals(relaxed(name)))
         .map(variable -> Map.entry(variable.getKey(), text(variable.getValue())))
-        .filter(variable -> !variable.getValue().isEmpty())
-        .findFirst();
+        .filter(variable -> !variable.getValue().isEmpty());
+  }
+
+  /** The existing file or folder of this machine that the container sees at a path. */
+  Optional<Path> mounted(String path) {
+    Path inside = Path.of(path);
+    return volumes
+        .valueStream()
+        .filter(volume -> text(volume.path("type")).equals("bind"))
+        .filter(volume -> inside.startsWith(target(volume)))
+        .max(Comparator.comparing(ServiceSettings::target))
+        .map(
+            volume ->
+                Path.of(text(volume.path("source"))).resolve(target(volume).relativize(inside)))
+        .filter(Files::exists);
+  }
+
+  private static Path target(JsonNode volume) {
+    return Path.of(text(volume.path("target")));
+  }
+
+  static boolean isSameName(String one, String other) {
+    return relaxed(one).equals(relaxed(other));
   }
 
   /** Empty if it is unset. */

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the settings of a server folder with which this release could stop sending. */
+/**
+ * Finds the settings and templates of a server folder with which this release could stop sending.
+ */
 final class SettingsCheck {
 
   /** Before it, TLS was optional, and the provider http assumed idempotency keys. */
@@ -23,8 +25,9 @@ final class SettingsCheck {
   private final ServerFolder folder;
   private final ServiceSettings orders;
   private final ServiceSettings notifications;
+  private final ServiceSettings relay;
   private final boolean hadOldDefaults;
-  private final List<String> choices = new ArrayList<>();
+  private final List<String> changes = new ArrayList<>();
 
   /**
    * Checks nothing yet.
@@ -36,6 +39,7 @@ final class SettingsCheck {
     this.folder = containers.folder();
     this.orders = ServiceSettings.of("order-service", configuration);
     this.notifications = ServiceSettings.of("notification-service", configuration);
+    this.relay = ServiceSettings.of("outbox-relay", configuration);
     this.hadOldDefaults = Release.isNewer(SAFE_DEFAULTS, version);
   }
 
@@ -43,9 +47,10 @@ final class SettingsCheck {
    * Returns advice for the owner, who need not follow it for emails to be sent.
    *
    * @param state what the command has done so far, in a sentence
-   * @throws ServerFailed with the lines to choose from
+   * @throws ServerFailed with the changes to make, and the lines to choose from
    */
   Optional<String> require(String state) {
+    Stream.of(orders, relay, notifications).map(RejectedInput::fixesFor).forEach(changes::addAll);
     checkRequired();
     if (hadOldDefaults) {
       checkShopDatabase();
@@ -56,15 +61,15 @@ final class SettingsCheck {
         Stream.concat(uncheckedImports().stream(), howToKeepIdempotencyKeys().stream())
             .filter(_ -> hadOldDefaults)
             .reduce((first, second) -> first + "\n\n" + second);
-    if (choices.isEmpty()) {
+    if (changes.isEmpty()) {
       return advice;
     }
     throw new ServerFailed(
-        "With the settings in %s, this release could stop sending. %s Add one line of each group to the end of its file, and repeat the command. If compose.override.yaml sets that variable, change it there.%n%n%s%s"
+        "With the settings in %s, this release could stop sending. %s Make these changes, and repeat the command. If compose.override.yaml sets a variable, change it there.%n%n%s%s"
             .formatted(
                 folder,
                 state,
-                String.join("\n\n", choices),
+                String.join("\n\n", changes),
                 advice.map("\n\n"::concat).orElse("")));
   }
 
@@ -155,7 +160,7 @@ final class SettingsCheck {
 
   private Optional<String> uncheckedImports() {
     return Optional.of(
-            "This check cannot read imported settings. If they name the shop's database or the login at the mail server, follow \"Settings to add\" in UPGRADING.md, or emails may wait.")
+            "This check cannot read all imported settings. If they have an old name, or name the shop's database or the login at the mail server, follow UPGRADING.md, or Kabar may stop sending.")
         .filter(_ -> importsSettings(orders) || importsSettings(notifications));
   }
 
@@ -193,7 +198,8 @@ final class SettingsCheck {
   }
 
   private void offer(ServiceSettings settings, String problem, String... lines) {
-    choices.add(
-        "%s. In %s.env:%n  %s".formatted(problem, settings.service(), String.join("\n  ", lines)));
+    changes.add(
+        "%s. Add one of these lines to the end of %s.env:%n  %s"
+            .formatted(problem, settings.service(), String.join("\n  ", lines)));
   }
 }

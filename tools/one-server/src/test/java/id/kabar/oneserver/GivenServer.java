@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A server folder of version 1.9.0 whose databases are strings. {@code OneServerIT} uses Docker.
@@ -40,6 +41,9 @@ final class GivenServer implements Compose, InstantSource {
   Consumer<String> during = _ -> {};
 
   HostNetworks networks = new HostNetworks("", "", "");
+
+  /** What compose.override.yaml adds to the output of {@code docker compose config}. */
+  final ObjectNode override = JsonMapper.shared().createObjectNode();
 
   long freeBytes = Long.MAX_VALUE;
 
@@ -170,8 +174,20 @@ final class GivenServer implements Compose, InstantSource {
     return step.equals(failing) ? 1 : 0;
   }
 
-  private static String configuration(ServerFolder folder) {
-    var root = JsonMapper.shared().createObjectNode();
+  static void mount(ObjectNode configuration, Path source, String target) {
+    configuration
+        .withArray("/services/notification-service/volumes")
+        .addObject()
+        .put("type", "bind")
+        .put("source", source.toString())
+        .put("target", target);
+  }
+
+  private String configuration(ServerFolder folder) {
+    ObjectNode root = override.deepCopy();
+    root.withObject("/services/notification-service/environment")
+        .put("EMAIL_TEMPLATES", "/templates");
+    mount(root, folder.path().resolve("templates"), "/templates");
     for (String service : List.of("order-service", "notification-service")) {
       EnvFile.parse(folder.read(service + ".env"))
           .forEach(root.withObject("/services/" + service + "/environment")::put);

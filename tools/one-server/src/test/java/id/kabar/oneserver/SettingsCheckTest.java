@@ -1,9 +1,13 @@
 package id.kabar.oneserver;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,19 +137,106 @@ class SettingsCheckTest {
   void saysThatImportedSettingsAreUnchecked() {
     add(server.folder, "SPRING_CONFIG_IMPORT=configtree:/run/secrets/");
 
-    assertThat(check("0.11.0").orElseThrow()).contains("cannot read imported settings");
+    assertThat(check("0.11.0").orElseThrow()).contains("cannot read all imported settings");
+    assertThat(check("0.12.0")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EMAIL_REMEMBERS_KEYS, EMAIL_IDEMPOTENCY_KEYS",
+    "email_rememberskeys, EMAIL_IDEMPOTENCY_KEYS",
+    "ORDERS_IDEMPOTENCY_KEEP, ORDERS_IDEMPOTENCY_RETENTION"
+  })
+  void namesTheSuccessorOfAnOldName(String old, String successor) {
+    add(server.folder, old + "=1");
+    assertThatThrownBy(() -> check("0.11.0")).hasMessageContainingAll(old, successor);
+
+    add(server.folder, old + "=", successor + "=1");
+    assertThat(check("0.11.0")).isEmpty();
+  }
+
+  @Test
+  void findsAnOldNameThatTheOverrideFileGivesTheRelay() {
+    server.override.withObject("/services/outbox-relay/environment").put("RELAY_POLL_FIRST", "5ms");
+
+    assertThatThrownBy(() -> check("0.11.0"))
+        .hasMessageContainingAll("outbox-relay", "RELAY_POLL_FIRST", "RELAY_POLL_MIN_INTERVAL");
+  }
+
+  /** Compose replaces the bytes of an env file that are not UTF-8. */
+  @Test
+  void namesAnUndecodedVariableWithoutItsValue() {
+    add(server.folder, "SPRING_MAIL_PASSWORD=K\ufffdse", "OTHER=\ufffd");
+
+    assertThatThrownBy(() -> check("0.11.0"))
+        .hasMessageContainingAll("SPRING_MAIL_PASSWORD", "UTF-8")
+        .hasMessageNotContainingAny("K\ufffd", "OTHER");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "de/receipt/Body.HTML",
+        "de/subject.txt",
+        "de/labels.properties",
+        "partials/footer.txt",
+        "brands/tee/brand.properties",
+        "brands/tee/de/receipt/body.txt"
+      })
+  void namesATemplateInAnotherEncoding(String path) throws IOException {
+    Path file = write("templates/" + path, "Grüße", ISO_8859_1);
+    assertThatThrownBy(() -> check("0.12.0")).hasMessageContainingAll(file.toString(), "UTF-8");
+
+    for (Charset charset : List.of(UTF_8, UTF_16)) {
+      Files.writeString(file, "Grüße", charset);
+      assertThat(check("0.12.0")).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "README.txt",
+        "de/receipt/attachments/terms.txt",
+        "invoice/attachments/body.txt",
+        "partials/._footer.txt",
+        ".old/de/body.txt"
+      })
+  void ignoresTheEncodingOfOtherFiles(String path) throws IOException {
+    write("templates/" + path, "Grüße", ISO_8859_1);
+
+    assertThat(check("0.11.0")).isEmpty();
+  }
+
+  @Test
+  void checksAnImportedPropertiesFile() throws IOException {
+    Path file = write("secrets/shop.properties", "email.shop.name=Café", ISO_8859_1);
+    GivenServer.mount(server.override, file, "/etc/kabar/mail.properties");
+    add(
+        server.folder,
+        "SPRING_CONFIG_IMPORT=optional:file:/etc/kabar/mail.properties,file:/a.yaml");
+    assertThatThrownBy(() -> check("0.12.0")).hasMessageContainingAll(file.toString(), "UTF-8");
+
+    Files.writeString(file, "\ufeffemail.remembersKeys=false");
+    assertThatThrownBy(() -> check("0.12.0"))
+        .hasMessageContainingAll(file.toString(), "email.remembersKeys", "email.idempotency-keys");
+
+    Files.writeString(file, "email.shop.name=Café");
     assertThat(check("0.12.0")).isEmpty();
   }
 
   @Test
   void upgradeAndRestoreNameEveryGroupAndChangeNothing() throws IOException {
     Path file = server.backUp(null);
-    add(server.folder, REMOTE_SHOP, "EMAIL_FROM=");
+    add(server.folder, REMOTE_SHOP, "EMAIL_FROM=", "EMAIL_DEADLINE=5s");
+    write("templates/de/body.txt", "Grüße", ISO_8859_1);
+    String[] named = {
+      "sslmode=require", "EMAIL_FROM=", "EMAIL_TIMEOUT", "de/body.txt", "Nothing was changed"
+    };
 
-    assertThatThrownBy(() -> server.upgrade("0.12.0"))
-        .hasMessageContainingAll("sslmode=require", "EMAIL_FROM=", "Nothing was changed");
+    assertThatThrownBy(() -> server.upgrade("0.12.0")).hasMessageContainingAll(named);
     assertThatThrownBy(() -> server.restore(file, server.folder.path(), "0.12.0"))
-        .hasMessageContainingAll("sslmode=require", "EMAIL_FROM=", "Nothing was changed");
+        .hasMessageContainingAll(named);
 
     assertThat(server.steps).isEmpty();
     assertThat(server.backups()).containsExactly(file);
@@ -174,6 +265,12 @@ class SettingsCheckTest {
 
   private Optional<String> check(String version) {
     return new SettingsCheck(new Containers(server.folder, server), version).require("");
+  }
+
+  private Path write(String path, String text, Charset charset) throws IOException {
+    Path file = server.folder.path().resolve(path);
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, text, charset);
   }
 
   private static void add(ServerFolder folder, String... lines) {
