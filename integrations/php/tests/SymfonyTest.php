@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Kabar\Mailer\Tests;
 
-use App\Mail\KabarTransport as Released;
 use Closure;
 use Doctrine\DBAL\Connection;
 use Doctrine\DBAL\Exception as DatabaseException;
@@ -99,17 +98,19 @@ final class SymfonyTest extends TestCase
         $this->assertStringEndsWith('Second', Example::mime($rows[0]));
     }
 
-    public function testKeyIsThatOfTheReleasedFileAlsoAfterARotation(): void
+    public function testKeyIsThatOfEveryReleaseAlsoAfterARotation(): void
     {
-        require_once Example::RELEASED;
-        $this->email->text('Hello')->getHeaders()->addTextHeader('X-Kabar-Key', 'upgrade');
+        $this->email->to('symfony-keys@customers.kabar.example')->text('Hello');
+        $this->email->getHeaders()->addTextHeader('X-Kabar-Key', 'upgrade');
 
-        (new Released($this->database, 'secret', null, new NullLogger()))->send($this->email);
         $this->send();
         $this->sendWith(['APP_SECRET' => 'rotated', 'KABAR_KEY_SALT' => 'secret']);
         $this->sendWith(['APP_SECRET' => 'rotated']);
 
-        $this->assertSame([3, 1], array_values(array_count_values(array_column($this->rows(), 'key'))));
+        [$key, $salted, $rotated] = array_column($this->rows(), 'key');
+        $this->assertSame('upgrade-f86263888dfb1b4f', $key); // stored by Kabar, so it must never change
+        $this->assertSame($key, $salted);
+        $this->assertNotSame($key, $rotated);
     }
 
     public function testFallbackComesFromTheEnvironment(): void

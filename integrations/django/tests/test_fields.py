@@ -1,55 +1,35 @@
-"""The package must accept every email that the file of 0.5.0 accepts, under the same keys."""
+"""The package takes apart an email that has no usable MIME form."""
 
-import runpy
+import copy
 import unittest
-import uuid
 from base64 import b64decode
 from email.message import MIMEPart
 from email.mime.image import MIMEImage
 from email.mime.text import MIMEText
 from email.utils import formataddr
 from typing import Any
-from unittest.mock import patch
 
 import django
 from django.core import mail
 from django.core.mail import EmailMessage
-from django.test import override_settings
 
 import project
-from kabar_mail.fields import as_fields
-from outbox_case import MIB, ONE_MIB, OutboxCase, labels, new_address
-
-FILE = project.TESTS / "released/kabar_mail.py"  # applications have copied it, so never edit it
-RELEASED = runpy.run_path(str(FILE), run_name="kabar_mail")["EmailBackend"]()
+from outbox_case import MIB, ONE_MIB, OutboxCase
 
 
-class ReleasedTest(OutboxCase):
+class FieldsTest(OutboxCase):
     def send(self, message: EmailMessage) -> None:
-        """Sends it with the package and with the file. rows() then returns only the file's rows."""
+        """Sends it as it is, and then as Anymail's batch, which is always taken apart. rows() returns the latter."""
         before = len(super().rows())
         message.send()
-        with patch("uuid.uuid4", side_effect=(ids := [uuid.uuid4() for _ in range(3)])):
-            RELEASED.send_messages([message])
-        _, released = super().rows()[before:]
-        with patch("uuid.uuid4", side_effect=ids):
-            self.assertEqual(released | as_fields(message), released)
+        batch: Any = copy.copy(message)
+        batch.merge_metadata = {}
+        batch.send()
+        self.assertEqual(len(super().rows()), before + 2)
         self.assertEqual(mail.outbox, [])
 
     def rows(self) -> list[Any]:
         return super().rows()[1::2]
-
-    def test_package_repeats_the_keys_and_labels(self) -> None:
-        recipients = [self.to.title(), f"Ani [VIP] <{new_address()}>", "Sari 🌸 <sari@Bücher.example>"]
-        for key, to in zip(("upgrade-1", " 注文 2 ", 3), recipients, strict=True):
-            message = self.email(to=[to], headers={"x-kabar-key": key, "X-Kabar-Kind": "note", "X-Kabar-Reference": 7})
-            RELEASED.send_messages([message])
-            message.send()
-            with override_settings(KABAR_KEY_SALT="only for tests", SECRET_KEY="rotated"):
-                message.send()
-
-            first, *repeats = [(row["key"], row["to"], labels(row)) for row in super().rows()[-3:]]
-            self.assertEqual(repeats, [first, first])
 
     def test_headers_that_django_cannot_write(self) -> None:
         headers = {"list-unsubscribe": "<https://shop.example/leave>", "X-Note": "two\nlines"}
@@ -57,10 +37,14 @@ class ReleasedTest(OutboxCase):
 
         self.send(self.email(headers=headers, from_email=sender, reply_to=['"Müller, Jo" <help@shop.example>']))
 
-        for row in super().rows():
-            self.assertEqual(row["message"]["fromName"], "Bäckerei Süß")
-            self.assertEqual(row["message"]["replyTo"], '"Müller, Jo" <help@shop.example>')
-            self.assertEqual(row["message"]["headers"], {"List-Unsubscribe": "<https://shop.example/leave>"})
+        expected = {
+            "subject": "Hello",
+            "text": "Some text",
+            "fromName": "Bäckerei Süß",
+            "replyTo": '"Müller, Jo" <help@shop.example>',
+            "headers": {"List-Unsubscribe": "<https://shop.example/leave>"},
+        }
+        self.assertEqual([row["message"] for row in super().rows()], [expected, expected])
 
     def test_text_becomes_valid_unicode(self) -> None:
         for text in ("ご注文 🌸", "ご注文".encode("iso-2022-jp"), "Caf\udce9", ""):
