@@ -9,7 +9,6 @@ final class Example
 {
     public const FOLDER = __DIR__ . '/..';
     public const LOGO = __DIR__ . '/logo.png';
-    public const RELEASED = __DIR__ . '/released/KabarTransport.php'; // copied by applications; never edit it
     public const PDF = "%PDF-1.7\n\xE2\xE3\xCF\xD3\n";
 
     /** Returns the README's PHP block that starts with these words. */

@@ -29,9 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * integrations/php, integrations/django and 0.5.0's files, on the real frameworks and databases.
- */
+/** integrations/php and integrations/django, on the real frameworks and databases. */
 @ExtendWith(RunningKabar.class)
 @ConnectsAShop
 @Tag("slow")
