@@ -43,8 +43,7 @@ final class Alert
             return;
         }
         $this->emails->refreshUnsent();
-        $tooOldAt = $this->flow->tooOldAt();
-        [$code, $since] = $tooOldAt ? ['outdated', $tooOldAt] : $this->flow->outage(self::AFTER_SECONDS) ?? ['', 0];
+        [$code, $since] = $this->flow->outage(self::AFTER_SECONDS) ?? ['', 0];
         if ($since && !$state['since']) {
             $this->send(0, $since, __('Order emails are not going out', 'kabar-emails'), $this->outageText($code));
         } elseif (!$since && $state['since'] && $this->flow->hasDeliveredSince($state['since'])) {
@@ -58,7 +57,7 @@ final class Alert
         return [
             (new Problem($code))->text(),
             __('"New order" emails are affected too, so look for new orders in WooCommerce > Orders.', 'kabar-emails'),
-            $code === 'stalled' || $this->flow->fallbackReason()
+            $code === 'stalled' || $this->flow->isBypassed()
                 ? __('This page lists the affected emails:', 'kabar-emails')
                 : __('On this page, you can let WordPress send new emails meanwhile:', 'kabar-emails'),
         ];

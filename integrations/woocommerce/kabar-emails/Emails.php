@@ -16,10 +16,7 @@ final class Emails
 {
     public const LATE_SECONDS = 300;
 
-    /** Kabar 0.5.0 has no code for this error, but the text of a released version cannot change. */
-    public const ROW_TOO_NEW = "o.status = 'failed' and instr(o.error, 'message.mime is not a known field')";
-
-    /** The delivery of such a row. */
+    /** Versions up to 2.2 stored this delivery for a row that Kabar 0.5.0 rejected. A retry of the row sends it. */
     public const TOO_OLD = 'rejected KABAR_TOO_OLD';
 
     private const LATE = 'e.created_at < unix_timestamp() - ' . self::LATE_SECONDS;
@@ -43,11 +40,8 @@ final class Emails
 
     private const BATCH = 2000;
 
-    public function __construct(
-        private readonly Database $db,
-        private readonly Site $site,
-        private readonly Flow $flow,
-    ) {
+    public function __construct(private readonly Database $db, private readonly Site $site)
+    {
     }
 
     public function register(): void
@@ -152,7 +146,7 @@ final class Emails
         $changed = $this->db->select("select e.email_key, e.delivery, o.id is not null as found, case
                 when o.id is null then if(e.delivery in ('waiting', 'accepted'), 'unknown', e.delivery)
                 when o.status = 'waiting' then 'waiting'
-                when " . self::ROW_TOO_NEW . " then '" . self::TOO_OLD . "'
+                when o.status = 'failed' and e.delivery = '" . self::TOO_OLD . "' then e.delivery
                 when o.status = 'failed' then 'rejected'
                 when left($outcome, 10) = 'attention ' then concat('attention ', substring_index($outcome, ' ', -1))
                 when $outcome is not null then substring_index($outcome, ' ', 1)
@@ -166,7 +160,6 @@ final class Emails
             $groups["$email->found/$email->delivery/$email->reported"][] = $email;
         }
         array_map($this->store(...), $groups);
-        $this->flow->checkVersion();
     }
 
     /** @param non-empty-list<object> $emails that have changed in the same way */

@@ -10,9 +10,6 @@ final class Flow
     /** The owner's switch. */
     private const BYPASS = 'kabar_emails_bypass';
 
-    /** The time of the last email that Kabar rejected for its version, until a later test is sent. */
-    private const TOO_OLD_AT = 'kabar_emails_too_old_at';
-
     /** A bounce also shows that emails go out. Without the column `outcome`, a row that Kabar has read must suffice. */
     private const WENT_OUT = "has_row = true and delivery in ('sent', 'failed', '')";
 
@@ -62,24 +59,6 @@ final class Flow
         return $this->latest("order_id = 0 and delivery = 'sent'");
     }
 
-    /** @return int 0 unless Kabar is too old for this plugin */
-    public function tooOldAt(): int
-    {
-        return (int) get_option(self::TOO_OLD_AT);
-    }
-
-    /** Stores its result, because a retry or a dismissal removes the rejected rows. */
-    public function checkVersion(): void
-    {
-        $rejectedAt = $this->latest("has_row = true and delivery = '" . Emails::TOO_OLD . "'");
-        if ($rejectedAt > $this->tooOldAt() && !$this->hasDeliveredSince($rejectedAt)) {
-            update_option(self::TOO_OLD_AT, $rejectedAt, false);
-        }
-        if ($this->tooOldAt() && $this->testedAt() >= $this->tooOldAt()) {
-            delete_option(self::TOO_OLD_AT);
-        }
-    }
-
     public function isBypassed(): bool
     {
         return (bool) get_option(self::BYPASS);
@@ -88,19 +67,6 @@ final class Flow
     public function bypass(bool $on): void
     {
         update_option(self::BYPASS, (int) $on, false);
-    }
-
-    /** @return string why WordPress sends new emails, or '' if Kabar does */
-    public function fallbackReason(): string
-    {
-        // WP-Cron records a rejection up to a minute later, and each email until then would wait for the upgrade.
-        $justRejected = fn (): array => $this->db->select('select 1 from ' . Emails::WITH_ROWS
-            . " where e.has_row = true and e.delivery = 'waiting' and " . Emails::ROW_TOO_NEW . ' limit 1');
-        return match (true) {
-            $this->isBypassed() => __('New emails were switched to WordPress.', 'kabar-emails'),
-            $this->tooOldAt() || $this->db->attempt($justRejected) => __('Kabar was too old.', 'kabar-emails'),
-            default => '',
-        };
     }
 
     private function latest(string $condition): int

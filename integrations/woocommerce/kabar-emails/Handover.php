@@ -98,7 +98,7 @@ final class Handover
             $record('blocked', $blocker);
             return 'blocked';
         }
-        $reason = $this->flow->fallbackReason();
+        $reason = $this->flow->isBypassed() ? __('New emails were switched to WordPress.', 'kabar-emails') : '';
         $earlier = $change ? $this->choices->propose($key, $reason) : null;
         $reason = $earlier ?? $reason;
         $rowKey = $token ? "$key/$token" : $key;

@@ -37,13 +37,13 @@ final class Problem
 
     public function isOutage(): bool
     {
-        return in_array($this->code, ['waiting', 'stalled', 'outdated', 'keyless'], true);
+        return in_array($this->code, ['waiting', 'stalled', 'keyless'], true);
     }
 
     /** Whether the current user can act on it. */
     public function concernsUser(): bool
     {
-        $forAdministrators = ['setup', 'confirm', 'retest', 'install', 'tables', 'old', 'copy', 'bypassed', 'erased'];
+        $forAdministrators = ['setup', 'confirm', 'install', 'tables', 'old', 'copy', 'bypassed', 'erased'];
         return !in_array($this->code, $forAdministrators, true) || current_user_can('manage_options');
     }
 
@@ -81,7 +81,6 @@ final class Problem
         $doctor = __('Ask the person who runs Kabar to run "kabar doctor".', 'kabar-emails');
         $log = __('The log "kabar" in WooCommerce > Status > Logs shows any error.', 'kabar-emails');
         $why = __("Each order's page shows why.", 'kabar-emails');
-        $retest = __('WordPress sends new emails until a new test from the status page has arrived.', 'kabar-emails');
         $retry = sprintf(
             /* translators: %s: a shell command */
             __('Do not resend the rejected emails: after the upgrade, "%s" sends them.', 'kabar-emails'),
@@ -145,13 +144,6 @@ final class Problem
                 __('WordPress sends the new order emails.', 'kabar-emails'),
                 __('Any that wait for Kabar will arrive after them. Switch back once Kabar works.', 'kabar-emails'),
             ],
-            'outdated' => [
-                __('Kabar is too old for this plugin.', 'kabar-emails'),
-                __('Ask the person who runs Kabar to upgrade it to 0.6.0 or later.', 'kabar-emails'),
-                $retry,
-                $retest,
-            ],
-            'retest' => [__('Kabar has been upgraded.', 'kabar-emails'), $retest],
             'retry' => [__('Some emails are still unsent, because Kabar was too old.', 'kabar-emails'), $retry],
             'undelivered' => [
                 __('Some emails were not delivered, or may not have been.', 'kabar-emails'),

@@ -84,16 +84,9 @@ final class Problems
         }
         if ($outage = $this->flow->outage(Emails::LATE_SECONDS)) {
             // WordPress may use the mail server that has stalled Kabar, and would lose each email.
-            $offersBypass = $outage[0] !== 'stalled' && !$this->flow->fallbackReason();
+            $offersBypass = $outage[0] !== 'stalled' && !$this->flow->isBypassed();
             $problems[] = new Problem($outage[0], orders: $orders['delayed'], offersBypass: $offersBypass);
             unset($orders['delayed']);
-        }
-        $tooOldAt = $this->flow->tooOldAt();
-        if ($tooOldAt && $this->flow->hasDeliveredSince($tooOldAt)) {
-            $problems[] = new Problem('retest');
-        } elseif ($tooOldAt) {
-            $problems[] = new Problem('outdated', orders: $orders['retry']);
-            unset($orders['retry']);
         }
         foreach (array_filter($orders) as $code => $ids) {
             $problems[] = new Problem($code, orders: $ids, item: implode(',', array_slice($ids, 0, self::MAX_ORDERS)));

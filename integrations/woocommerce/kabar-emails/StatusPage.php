@@ -78,7 +78,7 @@ final class StatusPage
     {
         printf('<p><strong>%s</strong></p>', esc_html(match (true) {
             MailPlugins::blocker() !== '' => __('Another plugin blocks all order emails.', 'kabar-emails'),
-            $this->site->usesKabar() && !$this->flow->fallbackReason() =>
+            $this->site->usesKabar() && !$this->flow->isBypassed() =>
                 __('Order emails are handed to Kabar.', 'kabar-emails'),
             default => __('WordPress sends the order emails, without Kabar.', 'kabar-emails'),
         }));
@@ -227,7 +227,7 @@ final class StatusPage
         /* translators: %s: an email address */
         $text = __('WordPress mails %s when an outage has lasted for 15 minutes, and when it ends.', 'kabar-emails');
         $this->text(sprintf($text, get_option('admin_email')));
-        if (!$this->flow->fallbackReason()) {
+        if (!$this->flow->isBypassed()) {
             $this->text(Problem::bypassWarning());
             echo wp_kses_post(Links::bypass());
         }

@@ -3,7 +3,7 @@
 /**
  * Plugin Name: Kabar Emails
  * Description: Hands WooCommerce's order emails to Kabar, which sends each of them once.
- * Version: 2.2.2
+ * Version: 2.3.0
  * Update URI: false
  * Author: Kabar
  * License: Apache-2.0
@@ -62,7 +62,7 @@ add_action('before_woocommerce_init', fn () => FeaturesUtil::declare_compatibili
     $recorder = new Recorder($db, $site, $changes);
     $sweep = new Sweep($db, $site, $changes, $recorder);
     $flow = new Flow($db);
-    $emails = new Emails($db, $site, $flow);
+    $emails = new Emails($db, $site);
     $notes = new Notes($site);
     $choices = new Choices($db);
     $references = new References($db, $choices);

@@ -11,8 +11,6 @@ final class OutageCases extends CaseSet
     private const RESUMED = '[Tea & Co.] Order emails are going out again';
 
     private const SEND = "update {prefix}rows set status = 'done', error = null, outcome = 'sent id'";
-    private const REJECT_AS_0_5_0 = "update {prefix}rows set status = 'failed',
-        error = 'message.mime is not a known field; use subject, text, html, fromName, replyTo, headers'";
 
     protected function checkKabarIsDown(): void
     {
@@ -126,38 +124,18 @@ final class OutageCases extends CaseSet
         $this->expect([self::STOPPED], $this->alertsAfter(16));
     }
 
-    protected function checkKabarIsTooOld(): void
+    protected function checkAStoredRejectionByAnOldKabarAwaitsItsRetry(): void
     {
         $this->step('note');
-        $this->crashAfterTheFirstRow('card', 'pay');
-        $this->sql(self::REJECT_AS_0_5_0);
-        $this->step('note');
-        $this->expect([self::STOPPED], $this->alertsAfter(1));
-        $this->expect([2, 5], [count($this->keys()), count($this->mailbox())]);
-        $this->expectTexts(['is too old', '--retry-all', "#{$this->orderId()}<"], $notices = $this->notices());
+        $this->sql("update {prefix}rows set status = 'failed', error = 'message.mime is not a known field'");
+        $this->sql("update {prefix}kabar_emails set delivery = 'rejected KABAR_TOO_OLD', unseen = true");
+        $this->expectTexts(['still unsent', '--retry-all', "#{$this->orderId()}<"], $notices = $this->notices());
         $this->expectNoText('were not delivered', $notices);
         $this->expectText('Do not resend it. After the upgrade', $this->orderPage());
 
-        $this->sql(self::SEND . ' where id > 1');
-        $this->expectTexts(['has been upgraded', 'still unsent'], $notices = $this->notices());
-        $this->expectNoText('notice-error', $notices);
-        $this->press('test', $this->statusPage(), 'owner@example.com');
-        $this->sql(self::SEND . ' where id > 1');
-        $this->expectTexts(['still unsent', '--retry-all'], $this->notices());
         $this->step('note');
         $this->sql(self::SEND);
-        $this->expect([4, 5, ''], [count($this->keys()), count($this->mailbox()), $this->notices()]);
-    }
-
-    protected function checkARejectionFromBeforeKabarsUpgradeStopsNothing(): void
-    {
-        $this->step('note');
-        $this->step('note');
-        $this->sql(self::REJECT_AS_0_5_0);
-        $this->sql(self::SEND . ' where id = 2');
-        $this->expect([], $this->alertsAfter(1));
-        $this->step('note');
-        $this->expect([3, []], [count($this->rows()), $this->mailbox()]);
+        $this->expect([2, [], ''], [count($this->keys()), $this->mailbox(), $this->notices()]);
     }
 
     protected function checkARowWithoutARecordStaysWithKabar(): void
