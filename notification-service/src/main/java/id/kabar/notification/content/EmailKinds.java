@@ -11,7 +11,6 @@ import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,15 +20,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /** The registered kinds of email. Validates events, so that the queue holds only valid ones. */
 @Component
 public class EmailKinds implements KnownKinds {
-
-  private static final Logger log = LoggerFactory.getLogger(EmailKinds.class);
 
   private static final Set<Class<?>> BUILT_IN =
       Set.of(
@@ -43,46 +38,26 @@ public class EmailKinds implements KnownKinds {
 
   private final Map<String, EmailKind> byType = new TreeMap<>();
   private final Map<String, EmailKind> byName = new TreeMap<>();
-  private final Set<String> replaced = new HashSet<>();
   private final CopyRecipients copies;
 
   EmailKinds(List<EmailKind> kinds, CopyRecipients copies) {
     this.copies = copies;
     for (EmailKind kind : kinds) {
-      if (isReplaced(kind, kinds)) {
-        replaced.add(kind.name());
-        log.warn(
-            "A custom kind of email is named {}, so {} events become dead letters; rename it to use the built-in one",
-            kind.name(),
-            kind.eventType());
-      } else {
-        register(kind);
-      }
+      requireUnique("name " + kind.name(), kind, byName.put(kind.name(), kind));
+      requireUnique("event type " + kind.eventType(), kind, byType.put(kind.eventType(), kind));
     }
   }
 
-  /** Plugins for earlier versions were free to use the names of these kinds. */
-  private static boolean isReplaced(EmailKind kind, List<EmailKind> all) {
-    return (kind instanceof ConfirmationEmail
-            || kind instanceof TrackingEmail
-            || kind instanceof PaidCancellationEmail)
-        && all.stream().anyMatch(other -> !other.equals(kind) && other.name().equals(kind.name()));
+  private static void requireUnique(String shared, EmailKind kind, @Nullable EmailKind other) {
+    if (other != null) {
+      throw new IllegalStateException(
+          "The kinds of email %s and %s both have the %s. Change it in the plugin. To change a built-in email, override its templates."
+              .formatted(other.getClass().getName(), kind.getClass().getName(), shared));
+    }
   }
 
   static boolean isBuiltIn(EmailKind kind) {
     return BUILT_IN.contains(kind.getClass());
-  }
-
-  /** The names of the built-in kinds that custom kinds have taken. */
-  Set<String> replaced() {
-    return Set.copyOf(replaced);
-  }
-
-  private void register(EmailKind kind) {
-    if (byType.put(kind.eventType(), kind) != null || byName.put(kind.name(), kind) != null) {
-      throw new IllegalStateException(
-          kind.getClass().getName() + " has the same name or event type as another kind of email");
-    }
   }
 
   @Override

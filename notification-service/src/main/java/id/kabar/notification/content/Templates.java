@@ -78,7 +78,7 @@ public class Templates implements Diagnostic {
   private volatile @Nullable String unreadable;
 
   Templates(EmailKinds kinds, Branding branding, CopyRecipients copies, EmailSettings settings) {
-    this.builtIn = new BuiltInTemplates(kinds.replaced());
+    this.builtIn = new BuiltInTemplates();
     this.branding = branding;
     this.copies = copies;
     for (EmailKind kind : kinds.all()) {

@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -290,20 +291,21 @@ class RealOrderEmailTest {
         .containsSubsequence("<body", "customer@example.com", "Bukti pembayaran");
   }
 
-  @Test
-  void customKindKeepsANameThatABuiltInKindHasTaken(@TempDir Path folder) throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "confirmation, com.example.Confirmed.v1, the name confirmation",
+    "tracking, com.example.Tracked.v1, the name tracking",
+    "paid-cancellation, com.example.Cancelled.v1, the name paid-cancellation",
+    "receipt, com.example.Paid.v1, the name receipt",
+    "invoice, id.kabar.OrderPaid.v1, the event type id.kabar.OrderPaid.v1"
+  })
+  void pluginCannotReplaceABuiltInKind(String name, String type, String taken) {
     EmailKind custom = mock(EmailKind.class);
-    when(custom.name()).thenReturn("confirmation");
-    when(custom.eventType()).thenReturn("com.example.Confirmed.v1");
-    when(custom.example()).thenReturn("{}");
-    Path templates = Files.createDirectories(folder.resolve("en/confirmation"));
-    for (String part : List.of("subject.txt", "body.txt", "body.html")) {
-      Files.writeString(templates.resolve(part), "Custom");
-    }
+    when(custom.name()).thenReturn(name);
+    when(custom.eventType()).thenReturn(type);
 
-    var content = new GivenContent(List.of(custom), "templates", folder.toString());
-
-    assertThat(content.email("confirmation", "{'customerLocale': 'id'}").subject())
-        .isEqualTo("Custom");
+    assertThatIllegalStateException()
+        .isThrownBy(() -> new GivenContent(List.of(custom)))
+        .withMessageContainingAll(custom.getClass().getName(), "both have " + taken, "plugin");
   }
 }

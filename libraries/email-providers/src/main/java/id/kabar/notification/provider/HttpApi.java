@@ -2,7 +2,6 @@ package id.kabar.notification.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.provider.EmailNotSent.Failure.Kind;
 import id.kabar.notification.settings.EmailSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -169,63 +168,6 @@ public final class HttpApi {
   /** As {@link #get}, with the method OPTIONS. */
   public ApiResponse options(URI url, Consumer<HttpHeaders> headers) {
     return exchange(url, http.options().uri(url).headers(headers), () -> Stage.CONNECT);
-  }
-
-  /** Classifies errors whose name is more specific than their status. */
-  public interface Errors {
-
-    /**
-     * Classifies one error.
-     *
-     * @param byStatus the classification by HTTP status alone
-     * @param name the response's field {@code name}; empty if it has none
-     */
-    Kind kind(Kind byStatus, String name);
-  }
-
-  /**
-   * A shorthand for {@link #submit} where the API returns the message id in the field {@code id}.
-   *
-   * @param errors null to classify errors by their status
-   * @param settings the settings to check if the provider rejects the account
-   * @return the message id; empty if a 2xx response has none
-   * @throws EmailNotSent unless the response is a complete 2xx
-   */
-  public String post(
-      URI url,
-      Consumer<HttpHeaders> headers,
-      Object body,
-      @Nullable Errors errors,
-      String settings) {
-    ApiResponse response = submit(url, headers, body, Handover.NONE);
-    if (response.isSuccessful()) {
-      return response.messageId("/id");
-    }
-    FailureReport failure = response.failure().withSettings(settings);
-    if (errors != null) {
-      Kind byStatus = byStatus(response);
-      Kind exact = errors.kind(byStatus, response.field("/name"));
-      failure = exact == byStatus ? failure : failure.withHint(exact.toFailureKind());
-    }
-    throw new EmailNotSent(failure);
-  }
-
-  /** Only the argument of {@link Errors}; where that keeps it, the failure policy decides. */
-  private static Kind byStatus(ApiResponse response) {
-    int status = response.status();
-    return switch (status) {
-      case 401, 402, 403, 407 -> Kind.CREDENTIALS_REFUSED;
-      case 404, 405 -> Kind.NOT_AN_API;
-      case 408, 425, 429 -> Kind.THROTTLED;
-      case 409 -> Kind.KEY_IN_FLIGHT;
-      case 503 -> response.retryAfter() == null ? Kind.UNAVAILABLE : Kind.THROTTLED;
-      default ->
-          switch (status / 100) {
-            case 3 -> Kind.NOT_AN_API;
-            case 4 -> Kind.REJECTED;
-            default -> Kind.UNAVAILABLE;
-          };
-    };
   }
 
   private ApiResponse exchange(

@@ -25,20 +25,15 @@ public final class BuiltInTemplates {
   private final Map<String, TemplateFile> kinds = new TreeMap<>();
   private final Map<String, TemplateFile> translations = new TreeMap<>();
 
-  /**
-   * Reads {@code email/} from every jar on the classpath.
-   *
-   * @param replaced the built-in kinds whose names custom kinds have taken
-   */
-  public BuiltInTemplates(Set<String> replaced) {
+  /** Reads {@code email/} from every jar on the classpath. */
+  public BuiltInTemplates() {
     try {
       for (Resource resource :
           new PathMatchingResourcePatternResolver().getResources("classpath*:" + ROOT + "**")) {
         String url = resource.getURL().toString();
         String path = url.substring(url.lastIndexOf("/" + ROOT) + 1 + ROOT.length());
-        if ((TemplateFolder.isTemplate(path)
-                || (path.startsWith(LANGUAGES) && path.endsWith(".properties")))
-            && replaced.stream().noneMatch(kind -> path.contains("/" + kind + "/"))) {
+        if (TemplateFolder.isTemplate(path)
+            || (path.startsWith(LANGUAGES) && path.endsWith(".properties"))) {
           add(path, resource.getContentAsByteArray());
         }
       }

@@ -1,5 +1,7 @@
 package id.kabar.notification.provider.plugin;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -11,6 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +26,9 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
+import org.springframework.core.io.Resource;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.core.type.classreading.MetadataReader;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.stereotype.Component;
 
@@ -34,6 +40,9 @@ import org.springframework.stereotype.Component;
 class PluginRegistrar implements ImportBeanDefinitionRegistrar {
 
   private static final Logger log = LoggerFactory.getLogger(PluginRegistrar.class);
+
+  /** As a class file writes it in the signature of a method or field. */
+  private static final Pattern KABARS_TYPE = Pattern.compile("L(id/kabar/[\\w/$]+);");
 
   private final Environment environment;
   private final ConfigurableBeanFactory beans;
@@ -90,7 +99,8 @@ class PluginRegistrar implements ImportBeanDefinitionRegistrar {
     }
   }
 
-  private static List<String> components(Path jar, ClassLoader loader) throws IOException {
+  private static List<String> components(Path jar, ClassLoader loader)
+      throws IOException, ClassNotFoundException {
     MetadataReaderFactory metadata = MetadataReaderFactory.create(loader);
     List<String> components = new ArrayList<>();
     try (JarFile file = new JarFile(jar.toFile())) {
@@ -99,7 +109,9 @@ class PluginRegistrar implements ImportBeanDefinitionRegistrar {
         // A hyphen marks module-info, package-info and the versioned copies under META-INF.
         if (path.endsWith(".class") && !path.contains("-")) {
           String name = path.replaceFirst("\\.class$", "").replace('/', '.');
-          AnnotationMetadata type = metadata.getMetadataReader(name).getAnnotationMetadata();
+          MetadataReader reader = metadata.getMetadataReader(name);
+          requireKabarsTypes(reader.getResource(), loader);
+          AnnotationMetadata type = reader.getAnnotationMetadata();
           if (type.isConcrete()
               && type.isIndependent()
               && type.isAnnotated(Component.class.getName())) {
@@ -109,6 +121,15 @@ class PluginRegistrar implements ImportBeanDefinitionRegistrar {
       }
     }
     return components;
+  }
+
+  /** Java would notice a missing type only in {@code send}, after the mark "may be sent". */
+  private static void requireKabarsTypes(Resource classFile, ClassLoader loader)
+      throws IOException, ClassNotFoundException {
+    Matcher type = KABARS_TYPE.matcher(classFile.getContentAsString(ISO_8859_1));
+    while (type.find()) {
+      loader.loadClass(type.group(1).replace('/', '.'));
+    }
   }
 
   private URL url(Path jar) {

@@ -12,6 +12,7 @@ import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.ProviderContract;
 import id.kabar.testservers.PluginJar;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -122,5 +123,23 @@ class MailgunExampleTest extends ProviderContract {
         .hasMessageContaining("Cannot load damaged.jar");
     assertThatThrownBy(() -> contextAt(url(), "email.plugins.directory=" + folder.resolve("typo")))
         .hasMessageContaining("email.plugins.directory");
+  }
+
+  @Test
+  void rejectsAPluginThatUsesARemovedType(@TempDir Path folder) throws IOException {
+    String source =
+        """
+        package id.kabar.notification.provider;
+        class Acme { void send() { Api.post(null); } }
+        class Api { interface Removed {} static void post(Removed argument) {} }
+        """;
+    PluginJar.build(Files.writeString(folder.resolve("Acme.java"), source), folder);
+    try (var jar = FileSystems.newFileSystem(folder.resolve("plugin.jar"))) {
+      Files.delete(jar.getPath("id/kabar/notification/provider/Api.class"));
+      Files.delete(jar.getPath("id/kabar/notification/provider/Api$Removed.class"));
+    }
+
+    assertThatThrownBy(() -> contextAt(url(), "email.plugins.directory=" + folder))
+        .hasMessageContainingAll("Cannot load plugin.jar", "Api$Removed", "Rebuild");
   }
 }
