@@ -1,12 +1,18 @@
 #!/usr/bin/env bash
-# Writes the fixtures that come from a release's sources, and shows the changes that need a person.
+# Writes the part of a release's snapshot that comes from its sources, deletes the previous snapshot, and lists the changes to record by hand.
 set -euo pipefail
 usage='Usage: write-contracts.sh COMMIT PREVIOUS_COMMIT'
 commit=${1:?$usage} previous=${2:?$usage}
+[ "$commit" != "$previous" ] || { echo "$usage" >&2 && exit 2; }
 cd "$(dirname "$0")/../../../../../.."
 released=src/test/resources/released
 
 git show "$commit:notification-service/src/main/resources/id/kabar/notification/inbox/claim.sql" >"notification-service/$released/$commit-claim.sql"
+
+git show "$commit:docs/examples/mailgun/MailgunProvider.java" >"notification-service/$released/$commit-MailgunProvider.java.txt"
+
+mkdir -p "order-service/$released/$commit-events"
+git archive "$commit:docs/events" | tar -x -C "order-service/$released/$commit-events"
 
 git show "$commit:docs/reference/cli.md" | awk '
   /^#/ { if (line) print line; line = sub(/^#+ kabar /, "") ? $0 : "" }
@@ -20,5 +26,11 @@ git ls-tree -r --name-only "$commit" | grep -v /src/test/ |
     git show "$commit:$file" | sha256sum | sed "s|-|$file|"
   done >"tests/system-tests/$released/migrations.sha256"
 
-git --no-pager diff --stat=200 "$previous" "$commit" -- 'docs/reference/settings-*.md' docs/events docs/guides/custom-provider.md \
+# No script can write these, so they pass to the new snapshot.
+git ls-files "*/$released/$previous-"{settings.properties,PickupEmail.java.txt} | while read -r file; do
+  git mv "$file" "${file/$previous/$commit}"
+done
+git rm --quiet --ignore-unmatch -- "*/$released/$previous-"{claim.sql,MailgunProvider.java.txt,'events/*',commands.txt,openapi.json,'*-metrics.txt'}
+
+git --no-pager diff --stat=200 "$previous" "$commit" -- 'docs/reference/settings-*.md' docs/guides/{custom-provider,add-a-kind-of-email}.md \
   examples/sql examples/templates notification-service/src/main/resources/email 'notification-service/src/main/resources/*/redelivery/*'

@@ -119,7 +119,8 @@ fill_inbox() {
 
 # SERVICE MANAGEMENT_PORT API_PORT
 record_contracts() {
-  operator "$2/actuator/prometheus" | awk '$2 == "TYPE" && $3 ~ /^(orders|outbox|notification)_/ { print $3 }' >"$here/$commit-$1-metrics.txt"
+  local kept='^(orders_|outbox_|notification_|http_server_requests_seconds|hikaricp_connections_active|resilience4j_(circuitbreaker_state|retry_calls))'
+  operator "$2/actuator/prometheus" | awk -v kept="$kept" '$2 == "TYPE" && $3 ~ kept { print $3 }' >"$here/$commit-$1-metrics.txt"
   operator "$3/v3/api-docs" >"$here/../../../../../../$1/src/test/resources/released/$commit-openapi.json"
 }
 

@@ -217,9 +217,6 @@ class OperatorIT extends RunningService {
   void keepsReleasedRoutesParametersAndFields() throws Exception {
     JsonNode api = get("/v3/api-docs");
 
-    assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "b4995bc")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "c500626")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "72706e0")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api)).isEmpty();
   }
 }

@@ -19,8 +19,6 @@ import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.request.GivenRequests;
 import id.kabar.orders.receipt.Details;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,8 +40,6 @@ class OrderTest {
       Clock.fixed(Instant.parse("2026-11-30T12:00:00Z"), ZoneOffset.UTC);
   private static final UUID NAMESPACE = new UUID(0, 0);
   private static final JsonMapper JSON = JsonMapper.shared();
-  // 95fbc1c to 72706e0 have the schemas of 9aaf265.
-  private static final List<String> RELEASES = List.of("5c86e2f", "20ffe7b", "33e5667", "9aaf265");
   private static final String BODY =
       """
       {'customerEmail': 'private@example.com', 'customerName': 'private', 'customerLocale': 'id', 'brand': 'tee', 'orderNumber': 'INV/1',
@@ -119,10 +115,7 @@ class OrderTest {
         order.cancelPaid(new Cancellation(2L, Instant.EPOCH), false, CLOCK).orElseThrow();
 
     eventsMatchTheirSchemasWithAndWithoutPersonalFields(event);
-    assertMatchesReleasedSchemas(
-        event.type(),
-        event.toOutboxEvent(JSON, true).payload(),
-        List.of("20ffe7b", "33e5667", "9aaf265"));
+    assertMatchesReleasedSchema(event.type(), event.toOutboxEvent(JSON, true).payload());
   }
 
   @Test
@@ -151,7 +144,7 @@ class OrderTest {
       fields.addAll(JSON.readTree(complete).propertyNames());
 
       assertThat(schema.validate(complete, InputFormat.JSON)).isEmpty();
-      assertMatchesReleasedSchemas(EmailRequested.TYPE, complete, RELEASES);
+      assertMatchesReleasedSchema(EmailRequested.TYPE, complete);
       assertThat(schema.validate(anonymous, InputFormat.JSON)).isEmpty();
       assertThat(anonymous.replace("\"private\":true", "")).doesNotContain("private");
     }
@@ -178,8 +171,7 @@ class OrderTest {
 
   @Test
   void paymentsMatchTheReleasedSchemaWhateverTheirItems() throws IOException {
-    Schema released =
-        schema(Files.readString(Path.of("src/test/resources/released/56b6b35-order-paid.v1.json")));
+    Schema released = EventSchemas.releasedSchema("OrderPaid");
     String voucher =
         BODY.replace(
                 "'items': [", "'items': [{'name': 'Voucher', 'quantity': 1, 'unitAmount': -50}, ")
@@ -193,16 +185,11 @@ class OrderTest {
   @ParameterizedTest
   @MethodSource("events")
   void eventsMatchTheReleasedSchemas(OrderEvent event) throws IOException {
-    assertMatchesReleasedSchemas(event.type(), event.toOutboxEvent(JSON, true).payload(), RELEASES);
+    assertMatchesReleasedSchema(event.type(), event.toOutboxEvent(JSON, true).payload());
   }
 
-  private static void assertMatchesReleasedSchemas(
-      String type, String payload, List<String> releases) throws IOException {
-    for (String release : releases) {
-      assertThat(EventSchemas.releasedSchema(release, type).validate(payload, InputFormat.JSON))
-          .as(release)
-          .isEmpty();
-    }
+  private static void assertMatchesReleasedSchema(String type, String payload) throws IOException {
+    assertThat(EventSchemas.releasedSchema(type).validate(payload, InputFormat.JSON)).isEmpty();
   }
 
   @Test

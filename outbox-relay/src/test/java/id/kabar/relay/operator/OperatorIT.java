@@ -330,9 +330,6 @@ class OperatorIT {
   void keepsReleasedRoutesParametersAndFields() throws Exception {
     JsonNode api = http.get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
 
-    assertThat(ReleasedApi.missingFrom(api, "95fbc1c")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "b4995bc")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "c500626")).isEmpty();
-    assertThat(ReleasedApi.missingFrom(api, "72706e0")).isEmpty();
+    assertThat(ReleasedApi.missingFrom(api)).isEmpty();
   }
 }

@@ -106,7 +106,6 @@ class UpgradeIT {
               .toList();
       assertOneEmailEach(mailed, kabar);
       assertThat(kabar.databases().refused()).as("parked events").isZero();
-      assertHasMetricsOf("2577262", kabar);
     }
   }
 
@@ -135,9 +134,7 @@ class UpgradeIT {
       assertOneEmailEach(mailed, kabar);
       assertThat(notifications.get("/dead-letters?state=OPEN").findValuesAsString("cause"))
           .containsExactlyInAnyOrder("BOUNCED", "REJECTED", "REJECTED");
-      kabar.awaitEmail(
-          kabar.eventOf(kabar.shop().buy())); // some metrics appear with the first order
-      assertHasMetricsOf("48e5e04", kabar);
+      kabar.awaitEmail(kabar.eventOf(kabar.shop().buy()));
     }
   }
 
@@ -146,7 +143,6 @@ class UpgradeIT {
   void dataOf56b6b35OpensWhole() throws IOException {
     try (Kabar kabar = open("56b6b35")) {
       resumeAndAssertCommonOrders(kabar, Map.of());
-      assertHasMetricsOf("56b6b35", kabar);
     }
   }
 
@@ -157,7 +153,6 @@ class UpgradeIT {
       resumeAndAssertRequestedEmailsAndRows(kabar, Map.of());
       reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
-      assertHasMetricsOf("5c86e2f", kabar);
     }
   }
 
@@ -168,7 +163,6 @@ class UpgradeIT {
       resumeAndAssertCancellationsBrandAndSecret(kabar, Map.of());
       reloadTemplates(kabar);
       assertWelcomeIsSent(kabar);
-      assertHasMetricsOf("20ffe7b", kabar);
     }
   }
 
@@ -288,9 +282,7 @@ class UpgradeIT {
     resumeAndAssertMimeMessages(kabar, subjects, changes);
     reloadTemplates(kabar);
     assertWelcomeIsSent(kabar);
-    for (String version : List.of("48e5e04", "56b6b35", "5c86e2f")) {
-      assertHasMetricsOf(version, kabar);
-    }
+    assertHasReleasedMetrics(kabar);
     assertExpiredAddressLeadsToTheOrdersRows(kabar);
     assertNextRecipientJoinsTheSharedRefusal(kabar);
   }
@@ -376,10 +368,6 @@ class UpgradeIT {
     Kabar.patiently("the outcome of the replay")
         .until(() -> outcomeOf(kabar, "attention1").startsWith("sent "));
     assertTextIsIntact(kabar, "attention1");
-    assertHasMetricsOf("95fbc1c", kabar);
-    assertHasMetricsOf("b4995bc", kabar);
-    assertHasMetricsOf("c500626", kabar);
-    assertHasMetricsOf("72706e0", kabar);
   }
 
   private static void assertTextIsIntact(Kabar kabar, String customer) {
@@ -430,9 +418,6 @@ class UpgradeIT {
                 .query(String.class)
                 .list())
         .isEqualTo(changes);
-    // 33e5667 added metrics to only one service, and 9aaf265 added none.
-    assertHasMetricsOf("20ffe7b", kabar);
-    assertHasMetricsOf("33e5667", Kabar.NOTIFICATION, kabar);
   }
 
   private static void assertPrivate(Kabar kabar, String key) {
@@ -688,20 +673,15 @@ class UpgradeIT {
     assertThat(kabar.provider().acceptedInAll()).as("emails").isEqualTo(customers.size());
   }
 
-  private static void assertHasMetricsOf(String version, Kabar kabar) throws IOException {
+  private static void assertHasReleasedMetrics(Kabar kabar) throws IOException {
     for (String service : List.of(Kabar.ORDER_SERVICE, Kabar.RELAY, Kabar.NOTIFICATION)) {
-      assertHasMetricsOf(version, service, kabar);
+      List<String> exported =
+          kabar.metrics(service).map(line -> line.replaceAll("^# TYPE |[{ ].*", "")).toList();
+      assertThat(Files.readAllLines(RELEASED.resolve("8cfdbbd-" + service + "-metrics.txt")))
+          .filteredOn(metric -> !exported.contains(metric))
+          .as("missing metrics of " + service)
+          .isEmpty();
     }
-  }
-
-  private static void assertHasMetricsOf(String version, String service, Kabar kabar)
-      throws IOException {
-    List<String> exported =
-        kabar.metrics(service).map(line -> line.replaceAll("^# TYPE |[{ ].*", "")).toList();
-    assertThat(Files.readAllLines(RELEASED.resolve(version + "-" + service + "-metrics.txt")))
-        .filteredOn(metric -> !exported.contains(metric))
-        .as("missing metrics of " + service)
-        .isEmpty();
   }
 
   private static Kabar open(String version) throws IOException {

@@ -8,14 +8,14 @@ import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Compares a service's OpenAPI description with what a released version offered. */
+/** Compares a service's OpenAPI description with what the last release offered. */
 public final class ReleasedApi {
 
   private ReleasedApi() {}
 
   /** Returns the release's routes, parameters and fields that the description lacks. */
-  public static List<String> missingFrom(JsonNode description, String release) throws IOException {
-    var file = new ClassPathResource("released/" + release + "-openapi.json");
+  public static List<String> missingFrom(JsonNode description) throws IOException {
+    var file = new ClassPathResource("released/8cfdbbd-openapi.json");
     Set<String> missing = offers(JsonMapper.shared().readTree(file.getContentAsByteArray()));
     missing.removeAll(offers(description));
     return List.copyOf(missing);

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import picocli.CommandLine;
 
-/** Scripts that call a released version's commands go on working. */
+/** Scripts that call the last release's commands go on working. */
 @Tag("slow")
 class ReleasedCommandsTest {
 
@@ -20,20 +20,10 @@ class ReleasedCommandsTest {
       List.of("--data", "--help", "--port-offset", "--version");
 
   /**
-   * The two oldest lists have names that are now aliases, which the later lists omit.
-   *
    * @param released a command with its own options
    */
   @ParameterizedTest
-  @CsvFileSource(
-      resources = {
-        "/released/2577262-commands.txt",
-        "/released/48e5e04-commands.txt",
-        "/released/95fbc1c-commands.txt",
-        "/released/b4995bc-commands.txt",
-        "/released/c500626-commands.txt",
-        "/released/72706e0-commands.txt"
-      })
+  @CsvFileSource(resources = "/released/8cfdbbd-commands.txt")
   void commandIsThereWithItsOptions(String released) {
     CommandLine command = KABAR;
     List<String> options = new ArrayList<>(OPTIONS_OF_ALL);
