@@ -17,8 +17,6 @@ kubectl() { command kubectl --context kind-kabar --namespace kabar-demo "$@"; }
 if ! kind get clusters 2>/dev/null | grep -qx kabar; then
   say 'creating the cluster'
   kind create cluster --config k8s/kind/cluster.yaml --wait 120s --quiet
-elif command kubectl --context kind-kabar --namespace kabar get service email-stub >/dev/null 2>&1; then
-  die 'the demo of an earlier version occupies the ports of this cluster: run k8s/kind/down.sh first'
 fi
 
 say 'building the images (in a checkout, the first build takes several minutes)'

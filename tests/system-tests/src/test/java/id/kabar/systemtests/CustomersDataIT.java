@@ -23,10 +23,10 @@ class CustomersDataIT {
     String name = purchase.email().substring(0, purchase.email().indexOf('@'));
     assertThat(kabar.databases().columnsWith(name)).isNotEmpty();
 
-    Run forget = Script.run(kabar, "./kabar", "forget", "--address", purchase.email());
+    Run erase = Script.run(kabar, "./kabar", "erase", "--address", purchase.email());
 
-    assertThat(forget.code()).as(forget.output()).isZero();
-    assertThat(forget.output()).contains("Erased from 1 order, 1 event,", "Kafka, order.paid: ");
+    assertThat(erase.code()).as(erase.output()).isZero();
+    assertThat(erase.output()).contains("Erased from 1 order, 1 event,", "Kafka, order.paid: ");
     assertThat(kabar.databases().columnsWith(name)).isEmpty();
     assertThat(new Logs(kabar.stack().home()).linesWith(name)).isEmpty();
   }

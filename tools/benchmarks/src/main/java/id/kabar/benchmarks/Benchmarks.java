@@ -60,7 +60,7 @@ final class Benchmarks implements Callable<Integer> {
   private List<String> namedWorkloads = List.of();
 
   @Option(
-      names = {"--variants", "--arms"},
+      names = "--variants",
       split = ",",
       paramLabel = "NAME",
       description = "Run only these variants.")

@@ -94,7 +94,6 @@ final class CliReference {
   }
 
   private static String section(CommandSpec command, List<String> common) {
-    List<String> aliases = HelpLayout.aliases(command);
     Stream<String> ownRows =
         Stream.concat(command.positionalParameters().stream(), options(command))
             .map(CliReference::argument)
@@ -109,7 +108,6 @@ final class CliReference {
         + "\n\n"
         + String.join(" ", command.usageMessage().description())
         + "\n"
-        + (aliases.isEmpty() ? "" : "\nAliases: `" + String.join("`, `", aliases) + "`\n")
         + table("Argument", ownRows)
         + (commonNames.isEmpty()
             ? ""

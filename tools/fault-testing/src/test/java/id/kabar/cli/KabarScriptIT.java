@@ -117,7 +117,7 @@ class KabarScriptIT {
   @CsvSource({
     "logs kafka, 3, `docker compose logs SERVICE`",
     "scale outbox-relay=4, 3, --scale SERVICE=COUNT`",
-    "unfreeze kafka, 3, `docker compose unpause SERVICE`",
+    "thaw kafka, 3, `docker compose unpause SERVICE`",
     "down, 0, `docker compose down`",
     "--data other kill kafka, 3, No stack is running in"
   })

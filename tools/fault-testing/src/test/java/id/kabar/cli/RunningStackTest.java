@@ -69,7 +69,7 @@ class RunningStackTest {
       assertThat(Sources.of(LocalStack.at(data, 0)).inbox())
           .extracting(Delivery::key)
           .containsExactly("one", "a key", "last");
-      assertThat(stack.kabar("provider", "account").output().lines()).hasSize(3);
+      assertThat(stack.kabar("stub", "deliveries").output().lines()).hasSize(3);
     }
   }
 

@@ -26,7 +26,7 @@ class TargetGuardTest {
         "kill kafka",
         "freeze kafka",
         "down --wipe",
-        "plant poison --on local --relay-url URL",
+        "inject malformed --on local --relay-url URL",
         "stub fail {} --on local --context prod",
         "demo"
       })

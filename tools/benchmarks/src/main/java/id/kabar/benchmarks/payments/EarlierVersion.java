@@ -41,7 +41,7 @@ public record EarlierVersion(Path location) {
     }
     Path options = folder.resolve(ImageOptions.FILE);
     Files.createDirectories(options.getParent());
-    Files.writeString(options, ImageOptions.text(location));
+    Files.copy(location.resolve(ImageOptions.FILE), options);
     return jars;
   }
 

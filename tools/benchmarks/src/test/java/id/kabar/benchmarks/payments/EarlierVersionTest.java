@@ -38,20 +38,6 @@ class EarlierVersionTest {
   }
 
   @Test
-  void readsTheOptionsFromTheDockerfileOfAnOlderRelease() throws IOException {
-    Files.writeString(
-        folder.resolve("Dockerfile"),
-        """
-        COPY <<EOF java.options
-        -XX:+UseSerialGC
-        EOF
-        COPY --from=java /health-check ./
-        """);
-
-    assertThat(ImageOptions.of(folder)).containsExactly("-XX:MaxRAM=512m", "-XX:+UseSerialGC");
-  }
-
-  @Test
   void rejectsACheckoutThatIsNotBuilt() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new EarlierVersion(folder))

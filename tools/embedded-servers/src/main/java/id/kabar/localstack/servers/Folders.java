@@ -1,6 +1,5 @@
 package id.kabar.localstack.servers;
 
-import id.kabar.serviceclient.Programs;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,8 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.io.file.PathUtils;
@@ -55,42 +52,13 @@ public final class Folders {
     return folder;
   }
 
-  /**
-   * Copies a service's jar, and the folder {@code lib} from beside it to beside the copy. A jar
-   * with nested libraries, as up to 0.2.0, is extracted to that layout: their loader can deadlock.
-   */
+  /** Copies a service's jar, and the folder {@code lib} from beside it to beside the copy. */
   public static void copyWithLibraries(Path jar, Path copy) throws IOException {
     Files.createDirectories(copy.getParent());
-    if (hasNestedLibraries(jar)) {
-      String output =
-          Programs.output(
-              Java.executable(),
-              "-Djarmode=tools",
-              "-jar",
-              jar.toString(),
-              "extract",
-              "--force",
-              "--destination",
-              copy.resolveSibling(".").toString(),
-              "--application-filename",
-              copy.getFileName().toString());
-      if (!Files.exists(copy)) { // the tool exits with 0 even after an error
-        throw new IOException("Failed to extract " + jar + ": " + output);
-      }
-      return;
-    }
     Files.copy(jar, copy);
     Path libraries = jar.resolveSibling("lib");
     if (Files.isDirectory(libraries)) {
       PathUtils.copyDirectory(libraries, copy.resolveSibling("lib"));
-    }
-  }
-
-  private static boolean hasNestedLibraries(Path jar) throws IOException {
-    try (ZipFile zip = new ZipFile(jar.toFile())) {
-      return zip.getEntry("BOOT-INF/lib/") != null;
-    } catch (ZipException e) {
-      return false; // Java reports a corrupt jar when the service starts
     }
   }
 

@@ -48,9 +48,7 @@ public final class Check implements Callable<Integer> {
   @Option(names = "--payments", description = "Require at least this many payments.")
   private int payments;
 
-  @Option(
-      names = {"--duplicates", "--repeats"},
-      description = "Require at least this many duplicate records.")
+  @Option(names = "--duplicates", description = "Require at least this many duplicate records.")
   private int duplicates;
 
   @Option(
@@ -75,17 +73,12 @@ public final class Check implements Callable<Integer> {
   private boolean replay;
 
   @Option(
-      names = {"--allow-in-flight", "--midway"},
+      names = "--allow-in-flight",
       description = "Allow pending emails and an unavailable provider.")
   private boolean allowInFlight;
 
   @Option(
-      names = "--account",
-      description = "Deprecated and ignored: the email stub keeps a journal.")
-  private @Nullable Path account;
-
-  @Option(
-      names = {"--timeout", "--patience"},
+      names = "--timeout",
       description = "Seconds to wait for pending emails (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 180;
 
@@ -100,9 +93,6 @@ public final class Check implements Callable<Integer> {
       Verdict verdict = HistoryCheck.judge(History.read(history));
       Terminal.info(verdict.toString().stripTrailing());
       return verdict.isCleanAndAtRest() ? 0 : 1;
-    }
-    if (account != null) {
-      Terminal.caution("--account is ignored: the email stub keeps a journal instead.");
     }
     try (LocalDeployment deployment = on.localDeployment()) {
       if (!deployment.usesStub()) {

@@ -33,13 +33,10 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "inject",
-    aliases = "plant",
     description = "Inject bad records, data loss or a shop's faults into a test stack.")
 public final class Inject {
 
-  @Command(
-      aliases = "repeats",
-      description = "Publish existing records again, as a relay does after a crash.")
+  @Command(description = "Publish existing records again, as a relay does after a crash.")
   void duplicates(
       @Mixin LocalDeploymentOption on,
       @Option(
@@ -65,7 +62,6 @@ public final class Inject {
   }
 
   @Command(
-      aliases = "poison",
       description = {
         "Publish records that the consumer cannot read.",
         "They rotate through invalid JSON, an empty value, a missing field and an unknown type. A header marks them as test records for `kabar check`."

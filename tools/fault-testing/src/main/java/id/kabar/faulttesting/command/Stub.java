@@ -21,15 +21,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 @Command(
     name = "stub",
-    aliases = "provider",
     description = "Make email-stub fail, reset it, or list or clear its deliveries.")
 public final class Stub {
 
   private static final String FAULTS = "/__admin/faults";
 
-  @Command(
-      aliases = "breaks",
-      description = "Enable one of the faults listed in docs/reference/email-stub.md.")
+  @Command(description = "Enable one of the faults listed in docs/reference/email-stub.md.")
   void fail(
       @Mixin LocalDeploymentOption on,
       @Parameters(
@@ -37,12 +34,12 @@ public final class Stub {
               description = "The fault, such as '{\"mode\":\"status\",\"status\":503}'")
           String fault,
       @Option(
-              names = {"--await", "--until-felt"},
+              names = "--await",
               paramLabel = "N",
               description = "Wait until the stub has received this many requests.")
           int awaited,
       @Option(
-              names = {"--timeout", "--patience"},
+              names = "--timeout",
               paramLabel = "SECONDS",
               defaultValue = "120",
               description = "Timeout for --await (default: ${DEFAULT-VALUE}).")
@@ -74,7 +71,7 @@ public final class Stub {
     }
   }
 
-  @Command(aliases = "works", description = "Disable all faults.")
+  @Command(description = "Disable all faults.")
   void reset(@Mixin LocalDeploymentOption on) {
     try (LocalDeployment deployment = on.localDeployment()) {
       ServiceClient.of(deployment.url(Service.EMAIL_STUB)).call("DELETE", FAULTS, null).orFail();
@@ -82,9 +79,7 @@ public final class Stub {
     }
   }
 
-  @Command(
-      aliases = "account",
-      description = "Print the stub's counts per idempotency key as JSON lines.")
+  @Command(description = "Print the stub's counts per idempotency key as JSON lines.")
   void deliveries(@Mixin LocalDeploymentOption on) {
     try (LocalDeployment deployment = on.localDeployment()) {
       Terminal.info(String.join("\n", Sources.keyCounts(deployment.url(Service.EMAIL_STUB))));

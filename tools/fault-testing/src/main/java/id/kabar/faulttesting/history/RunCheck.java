@@ -54,9 +54,6 @@ record RunCheck(History history, HistoryCheck check) {
   private static final Set<String> PUBLISHERS = Set.of("outbox-relay", "postgres", "kafka");
   private static final Set<String> CONSUMERS = Set.of("notification-service", "postgres", "kafka");
 
-  /** The early 0.1.0 build replays dead letters through the event topic, with this header. */
-  private static final String SENT_AGAIN = "dead-letter-reference";
-
   /**
    * A request, including its retries.
    *
@@ -293,7 +290,7 @@ record RunCheck(History history, HistoryCheck check) {
     Map<String, Instant> lastSent = new HashMap<>();
     for (TopicRecord record : history.all(TopicRecord.class)) {
       String id = record.eventId();
-      if (id == null || record.isDeadLetter() || record.headers().containsKey(SENT_AGAIN)) {
+      if (id == null || record.isDeadLetter()) {
         continue;
       }
       Instant sent = record.timestamp();

@@ -156,9 +156,6 @@ public record Sources(
       where exists (select from unnest(former_emails) former where former like '%@kabar.invalid')
       """;
 
-  /** SQL states for an undefined table or column. */
-  private static final Set<String> NOT_MIGRATED = Set.of("42P01", "42703");
-
   /** Dead letters with these causes concern an accepted email and contain no event. */
   private static final Set<String> REPORTED_CAUSES = Set.of("BOUNCED", "NOT_SENT_BY_PROVIDER");
 
@@ -244,21 +241,21 @@ public record Sources(
               (where, offset) ->
                   facts.add(new Fact.LogStart(where.topic(), where.partition(), offset)));
     }
-    facts.addAll(rowsIfMigrated(notifications, "extra-email", RESENDS));
-    facts.addAll(rowsIfMigrated(notifications, "extra-email", SHOP_COPIES));
+    facts.addAll(rows(notifications, "extra-email", RESENDS));
+    facts.addAll(rows(notifications, "extra-email", SHOP_COPIES));
     facts.removeIf(Sources::isDeliveryReport);
     facts.addAll(0, rows(orders, "order", ORDERS));
-    facts.addAll(0, rowsIfMigrated(orders, "change", CHANGES));
-    facts.addAll(0, rowsIfMigrated(orders, "stored-event", STORED_EVENTS));
-    rowsIfMigrated(orders, "requested-email", REQUESTED_EMAILS)
+    facts.addAll(0, rows(orders, "change", CHANGES));
+    facts.addAll(0, rows(orders, "stored-event", STORED_EVENTS));
+    rows(orders, "requested-email", REQUESTED_EMAILS)
         .forEach(email -> facts.add(withoutAddresses((RequestedEmail) email)));
-    facts.addAll(rowsIfMigrated(orders, "attachment", ATTACHMENTS));
-    facts.addAll(rowsIfMigrated(orders, "silent-payment", SILENT_PAYMENTS));
+    facts.addAll(rows(orders, "attachment", ATTACHMENTS));
+    facts.addAll(rows(orders, "silent-payment", SILENT_PAYMENTS));
     facts.addAll(0, rows(orders, "event", EVENTS));
     facts.addAll(rows(orders, "erasure", ERASURES));
-    facts.addAll(rowsIfMigrated(orders, "erasure", ERASED_EMAILS));
-    facts.addAll(rowsIfMigrated(orders, "erasure", ERASED_FORMER_ADDRESSES));
-    facts.addAll(rowsIfMigrated(orders, "discarded", DISCARDED));
+    facts.addAll(rows(orders, "erasure", ERASED_EMAILS));
+    facts.addAll(rows(orders, "erasure", ERASED_FORMER_ADDRESSES));
+    facts.addAll(rows(orders, "discarded", DISCARDED));
     return new History(facts);
   }
 
@@ -275,19 +272,6 @@ public record Sources(
           REPORTED_CAUSES.contains(record.headers().getOrDefault(History.CAUSE, ""));
       default -> false;
     };
-  }
-
-  /** Returns no rows for a database of an earlier version, which lacks the newer tables. */
-  private static List<Fact> rowsIfMigrated(Connection database, String kind, String sql)
-      throws SQLException {
-    try {
-      return rows(database, kind, sql);
-    } catch (SQLException e) {
-      if (NOT_MIGRATED.contains(String.valueOf(e.getSQLState()))) {
-        return List.of();
-      }
-      throw e;
-    }
   }
 
   private static List<Fact> rows(Connection database, String kind, String sql) throws SQLException {

@@ -183,8 +183,6 @@ class RunCheckTest {
   void duplicateIsAViolationOnlyWithoutAFault() {
     Past past = Past.of("a");
     past.run(Duration.ofSeconds(3));
-    past.publish(History.TOPIC, "a", "event-a", Map.of("dead-letter-reference", "event:event-a"));
-    assertThat(past.kinds()).as("a dead letter that the early 0.1.0 build replays").isEmpty();
     past.publish(History.TOPIC, "a", "event-a", Map.of());
     assertThat(past.kinds()).containsExactly(Kind.REPEATED);
 

@@ -33,7 +33,7 @@ final class Demo implements Callable<Integer> {
   private int orders = 5;
 
   @Option(
-      names = {"--timeout", "--patience"},
+      names = "--timeout",
       paramLabel = "SECONDS",
       description = "Timeout for each email (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 60;

@@ -250,7 +250,7 @@ public final class LocalCli implements GlobalOptions {
         "Suspended %1$s (process %2$s). Resume it with `./kabar thaw %1$s`.");
   }
 
-  @Command(description = "Resume a suspended process with SIGCONT.", aliases = "unfreeze")
+  @Command(description = "Resume a suspended process with SIGCONT.")
   void thaw(@Mixin Instance instance) throws IOException {
     instance.change(ServerProcess::thaw, "Resumed %s (process %s).");
   }

@@ -27,13 +27,11 @@ final class Pay implements Runnable {
   @Option(names = "--orders", description = "Number of orders (default: ${DEFAULT-VALUE}).")
   private int orders = 20;
 
-  @Option(
-      names = {"--rate", "--per-second"},
-      description = "Maximum orders per second (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--rate", description = "Maximum orders per second (default: ${DEFAULT-VALUE}).")
   private int perSecond = 10;
 
   @Option(
-      names = {"--timeout", "--patience"},
+      names = "--timeout",
       paramLabel = "SECONDS",
       description = "Timeout for retries and for --await (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 120;
@@ -63,7 +61,7 @@ final class Pay implements Runnable {
   public void run() {
     if (orders < 1 || orders > 100_000 || perSecond < 1) {
       throw new IllegalArgumentException(
-          "--orders must be between 1 and 100000 and --per-second at least 1.");
+          "--orders must be between 1 and 100000 and --rate at least 1.");
     }
     try (LocalDeployment deployment = on.localDeployment()) {
       if (effect == null) {

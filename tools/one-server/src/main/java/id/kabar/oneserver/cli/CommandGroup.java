@@ -29,7 +29,6 @@ public enum CommandGroup {
     return heading;
   }
 
-  /** Whether a command has this name; aliases do not count. */
   public static boolean isCommand(String name) {
     return Stream.of(values())
         .anyMatch(group -> List.of(group.names.split(" ", -1)).contains(name));

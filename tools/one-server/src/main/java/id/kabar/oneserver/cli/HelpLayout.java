@@ -6,13 +6,11 @@ import id.kabar.operatorcli.deployment.TargetSetting;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -36,19 +34,7 @@ public final class HelpLayout {
   public static Stream<CommandLine> withDescendants(CommandLine command) {
     return Stream.concat(
         Stream.of(command),
-        command.getSubcommands().values().stream().distinct().flatMap(HelpLayout::withDescendants));
-  }
-
-  /** The other ways to spell a command, such as {@code kabar forget}. */
-  public static List<String> aliases(CommandSpec command) {
-    return spellings(command).filter(name -> !name.equals(command.qualifiedName())).toList();
-  }
-
-  private static Stream<String> spellings(CommandSpec command) {
-    return command.parent() == null
-        ? Stream.of(command.name())
-        : spellings(command.parent())
-            .flatMap(parent -> command.names().stream().map(name -> parent + " " + name));
+        command.getSubcommands().values().stream().flatMap(HelpLayout::withDescendants));
   }
 
   public static boolean isShared(OptionSpec option) {
@@ -65,10 +51,7 @@ public final class HelpLayout {
   }
 
   private static String description(Help help) {
-    List<String> aliases = aliases(help.commandSpec());
-    return help.description()
-        + section("Aliases", aliases.stream().map(alias -> "  " + alias + "\n").collect(joining()))
-        + commands(help);
+    return help.description() + commands(help);
   }
 
   private static String commands(Help help) {

@@ -55,7 +55,7 @@ public final class DeadLetters implements Callable<Integer> {
   private int awaited;
 
   @Option(
-      names = {"--timeout", "--patience"},
+      names = "--timeout",
       paramLabel = "SECONDS",
       description = "Timeout for --await (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 120;

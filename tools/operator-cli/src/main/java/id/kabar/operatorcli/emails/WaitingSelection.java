@@ -22,12 +22,10 @@ final class WaitingSelection extends OperatorCall.Request {
   @Option(names = "--kind", description = "Discard the emails of this kind, such as low-stock.")
   @Nullable String kind;
 
-  /** Version 0.7.0 rejects this field. A retry without it would discard other customers' emails. */
   @Option(
       names = "--to",
       paramLabel = "ADDRESS",
-      description =
-          "Only the emails to this whole address; needs notification-service 0.8.0 or later.")
+      description = "Only the emails to this whole address.")
   @Nullable String to;
 
   @Option(
@@ -76,7 +74,7 @@ final class WaitingSelection extends OperatorCall.Request {
           .put("discarded", count(total, "discarded") + count(batch, "discarded"))
           .put("inFlight", count(batch, "inFlight"))
           .put("remaining", count(batch, "remaining"))
-          .put("pendingDeadLetters", batch.path("pendingDeadLetters").asLong(0));
+          .put("pendingDeadLetters", count(batch, "pendingDeadLetters"));
     }
     return total;
   }
@@ -102,7 +100,7 @@ final class WaitingSelection extends OperatorCall.Request {
           "Emails that stay queued, because their events have no address to compare: %s. Discard those by event id.",
           count(result, "withoutAddress"));
     }
-    long deadLetters = result.path("pendingDeadLetters").asLong(0); // 0.8.0 omits it
+    long deadLetters = count(result, "pendingDeadLetters");
     if (deadLetters > 0) {
       Terminal.caution(
           "Dead letters of any kind that remain and will be sent automatically: %s. Keep sending paused, find the unwanted ones with `./kabar dead-letters list --state OPEN`, and discard those by id.",

@@ -49,7 +49,7 @@ public final class Emails implements Runnable {
     @Option(
         names = "--refused",
         description =
-            "List only emails that are retried after a refusal that several recipients got; needs notification-service 0.9.0 or later.")
+            "List only emails that are retried after a refusal that several recipients got.")
     @Nullable Boolean refused;
 
     @Option(

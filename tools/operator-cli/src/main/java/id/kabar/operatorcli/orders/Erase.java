@@ -23,7 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 @Command(
     name = "erase",
-    aliases = "forget",
     description = {
       "Erase a customer's personal data from both databases.",
       "The orders remain, anonymized, and waiting emails are not sent. Lists the copies that it cannot erase. Safe to repeat.",

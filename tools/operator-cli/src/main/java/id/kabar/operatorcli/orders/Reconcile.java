@@ -46,15 +46,12 @@ public final class Reconcile implements Callable<Integer> {
   static final class Period extends OperatorCall.Request {
 
     @Option(
-        names = {"--from", "--since"},
+        names = "--from",
         paramLabel = "TIME",
         description = "Start of the period: " + PointInTime.EXAMPLES + ".")
     @Nullable Instant from;
 
-    @Option(
-        names = {"--to", "--before"},
-        paramLabel = "TIME",
-        description = "End of the period, exclusive.")
+    @Option(names = "--to", paramLabel = "TIME", description = "End of the period, exclusive.")
     @Nullable Instant to;
   }
 

@@ -23,9 +23,7 @@ public final class Outbox {
     @Option(names = "--type", description = "Filter by event type, such as OrderPaid.")
     @Nullable String eventType;
 
-    @Option(
-        names = {"--order", "--aggregate"},
-        description = "Filter by order (aggregate) id.")
+    @Option(names = "--order", description = "Filter by order (aggregate) id.")
     @Nullable String aggregateId;
   }
 
@@ -57,10 +55,7 @@ public final class Outbox {
         description = "Published at or after this time: " + PointInTime.EXAMPLES + ".")
     @Nullable Instant publishedFrom;
 
-    @Option(
-        names = {"--until", "--before"},
-        paramLabel = "TIME",
-        description = "Published before this time.")
+    @Option(names = "--until", paramLabel = "TIME", description = "Published before this time.")
     @Nullable Instant publishedBefore;
 
     @Option(
@@ -74,9 +69,7 @@ public final class Outbox {
     @Option(names = "--all", description = "Select all archived events that have a payload.")
     boolean all;
 
-    @Option(
-        names = {"--rate", "--per-second"},
-        description = "Maximum events per second (default: 100).")
+    @Option(names = "--rate", description = "Maximum events per second (default: 100).")
     @Nullable Integer perSecond;
 
     @Option(names = "--dry-run", description = "Count the matching events and change nothing.")

@@ -140,7 +140,7 @@ class RemoteTargetTest {
   @Test
   void erasureReportsThatNothingMatched() {
     body = "{\"addresses\":[],\"orderIds\":[],\"orders\":0}";
-    String erase = "forget --address ani@example.com --orders-url URL --notifications-url URL";
+    String erase = "erase --address ani@example.com --orders-url URL --notifications-url URL";
 
     CommandRun run = kabar(erase);
 

@@ -52,7 +52,7 @@ class NotificationsTest {
   void discardsAKindInBatchesButNothingThatArrivesMeanwhile() throws IOException {
     String batch =
         """
-        {"matched": %s, "discarded": %s, "remaining": %s, "inFlight": 0, "oldest": "2026-12-01T00:00:00Z", "newest": "2026-12-02T00:00:00Z"}
+        {"matched": %s, "discarded": %s, "remaining": %s, "inFlight": 0, "pendingDeadLetters": 0, "oldest": "2026-12-01T00:00:00Z", "newest": "2026-12-02T00:00:00Z"}
         """;
     try (var service =
         new FakeDeployment(
@@ -80,7 +80,8 @@ class NotificationsTest {
 
   @Test
   void discardByAddressCountsTheEmailsThatItCannotCompare() throws IOException {
-    try (var service = new FakeDeployment("{\"matched\": 0, \"withoutAddress\": 3}")) {
+    try (var service =
+        new FakeDeployment("{\"matched\": 0, \"withoutAddress\": 3, \"pendingDeadLetters\": 0}")) {
       var run =
           service.kabar(
               "notifications", "discard", "--kind=a", "--to=ani@example.com", "--dry-run");
@@ -100,7 +101,7 @@ class NotificationsTest {
   }
 
   @Test
-  void discardStopsAtAnInstanceThatRejectsTheAddress() throws IOException {
+  void discardNamesTheAddressInEveryBatchAndStopsAtAnError() throws IOException {
     String first =
         """
         {"matched": 520, "discarded": 500, "remaining": 20, "inFlight": 0, "newest": "2026-12-02T00:00:00Z"}
