@@ -51,8 +51,12 @@ public class EmailKinds implements KnownKinds {
   private static void requireUnique(String shared, EmailKind kind, @Nullable EmailKind other) {
     if (other != null) {
       throw new IllegalStateException(
-          "The kinds of email %s and %s both have the %s. Change it in the plugin. To change a built-in email, override its templates."
-              .formatted(other.getClass().getName(), kind.getClass().getName(), shared));
+          String.format(
+              Locale.ROOT,
+              "The kinds of email %s and %s both have the %s. Change it in the plugin. To change a built-in email, override its templates.",
+              other.getClass().getName(),
+              kind.getClass().getName(),
+              shared));
     }
   }
 
