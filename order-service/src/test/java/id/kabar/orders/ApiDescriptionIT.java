@@ -8,6 +8,7 @@ import id.kabar.testservers.OpenApiTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -57,6 +58,48 @@ class ApiDescriptionIT {
         .containsKeys("customerEmail", "totalAmount", "currency", "customerLocale", "customerName");
     assertThat(placed.status()).isEqualTo(201);
     assertThat(shop.get(placed.header("Location").orElseThrow()).json()).isEqualTo(placed.json());
+  }
+
+  @Test
+  void examplesComeFirstAndWorkInTheirOrder() {
+    JsonNode description = description();
+    String order = shop.placeOrder();
+    List<String> results = new ArrayList<>();
+
+    for (var route : description.get("paths").properties()) {
+      JsonNode example = route.getValue().at("/post/requestBody/content/application~1json/example");
+      if (example.isMissingNode()) {
+        break;
+      }
+      String id = route.getKey().endsWith("/cancel") ? shop.placeOrder() : order;
+      int before = eventsInOutbox();
+      Response response = shop.post(route.getKey().replace("{id}", id), example.toString());
+      assertThat(response.status()).as(response.body()).isIn(200, 201, 202);
+      assertThat(response.json().path("warnings")).isEmpty();
+      results.add(route.getKey() + " " + (eventsInOutbox() - before));
+    }
+
+    assertThat(results)
+        .containsExactly(
+            "/payments 1",
+            "/shipments 1",
+            "/refunds 1",
+            "/orders 1",
+            "/corrections 0",
+            "/cancellations 1",
+            "/emails 1",
+            "/orders/{id}/pay 1",
+            "/orders/{id}/shipments 1",
+            "/orders/{id}/refunds 1",
+            "/orders/{id}/corrections 0",
+            "/orders/{id}/cancel 0");
+    assertThat(description.at("/tags/0/name"))
+        .isEqualTo(description.at("/paths/~1payments/post/tags/0"));
+    assertThat(shop.get("/v3/api-docs/swagger-config").body()).doesNotContain("Sorter");
+  }
+
+  private int eventsInOutbox() {
+    return shop.sql().queryForList("select id from outbox_event").size();
   }
 
   @Test

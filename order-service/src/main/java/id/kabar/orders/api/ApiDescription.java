@@ -1,5 +1,9 @@
 package id.kabar.orders.api;
 
+import static java.util.Objects.requireNonNull;
+
+import io.swagger.v3.oas.models.PathItem;
+import io.swagger.v3.oas.models.Paths;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
@@ -7,14 +11,20 @@ import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.parameters.HeaderParameter;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
+import io.swagger.v3.oas.models.tags.Tag;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.OperationCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.io.ClassPathResource;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Adds this service's tokens and idempotency keys to the shared OpenAPI conventions. */
+/** Adds this service's tokens, idempotency keys and examples to the shared OpenAPI conventions. */
 @Configuration(proxyBeanMethods = false)
 class ApiDescription {
 
@@ -54,6 +64,36 @@ class ApiDescription {
                               .schema(new StringSchema().minLength(1).maxLength(255)));
                 }
               });
+    };
+  }
+
+  /** Swagger UI prefills the examples. They come first, in an order in which they work. */
+  @Bean
+  OpenApiCustomizer examplesFirst() throws IOException {
+    byte[] file =
+        new ClassPathResource("examples.json", ApiDescription.class).getContentAsByteArray();
+    Map<String, Object> examples = JsonMapper.shared().readValue(file, new TypeReference<>() {});
+    return api -> {
+      Paths paths = new Paths();
+      examples.forEach(
+          (path, example) -> {
+            PathItem route = requireNonNull(api.getPaths().get(path), path);
+            route
+                .getPost()
+                .getRequestBody()
+                .getContent()
+                .values()
+                .forEach(body -> body.setExample(example));
+            paths.addPathItem(path, route);
+          });
+      paths.putAll(api.getPaths());
+      api.setPaths(paths);
+      api.getTags()
+          .addFirst(
+              new Tag()
+                  .name("orders")
+                  .description(
+                      "The shop's reports. Try the examples of POST from the top, starting with /payments."));
     };
   }
 

@@ -87,6 +87,26 @@ class ReadmeIT {
   }
 
   @Test
+  void examplesOfSwaggerUiSendTheirEmails() {
+    ServiceClient orders = ServiceClient.of(URI.create("http://localhost:8080"));
+
+    for (var route : orders.get("/v3/api-docs").required("paths").properties()) {
+      var example = route.getValue().at("/post/requestBody/content/application~1json/example");
+      if (example.isObject() && !route.getKey().contains("{id}")) {
+        orders.post(route.getKey(), example);
+      }
+    }
+
+    // The confirmation can go out before or after the correction of its address.
+    Kabar.patiently("the emails of all examples but the correction")
+        .until(() -> acceptedFor("dewi") + acceptedFor("aguss") + acceptedFor("agus") == 6);
+  }
+
+  private static int acceptedFor(String name) {
+    return STUB.get("/__admin/inbox?address=" + name + "@example.com").required("accepted").asInt();
+  }
+
+  @Test
   void logsHaveTheLinesThatTheReadmeShows(@TempDir Path folder) throws Exception {
     String shown = Files.readString(Script.CHECKOUT.resolve("README.md")).split("```text\n", -1)[1];
 
