@@ -16,15 +16,18 @@ import { markStages, showCount, showWaiting } from './stages.js';
  * @property {{emails: number, oldestMillis: number}} pending
  */
 
-/** @type {boolean | undefined} */
-let paused;
+/** @type {'inbox' | 'provider' | undefined} */
+let suspendedAt;
 
 /** In the last hour. @type {number | undefined} */
 let sent;
 
+/** @param {string} code */
+const isCause = code => latestFlow.causes.some(cause => cause.code === code);
+
 function showDelay() {
   // Below the mark, the number of sent emails would read as that of the waiting ones.
-  if (markStages(paused).includes('provider') && paused === false) showCount('provider', 'Stopped', 'accepts no emails');
+  if (markStages(suspendedAt).includes('provider')) showCount('provider', 'Stopped', 'accepts no emails');
   else showCount('provider', sent, 'sent in the last hour');
 }
 
@@ -35,10 +38,11 @@ function showArrivals(report) {
   else if (table.enabled) showWaiting('table', table.waiting, table.oldestWaitingSeconds * 1000);
   else showCount('table', 'Not used');
   // Without Kafka, reconciliation can fail after it has counted. The flow has this state or these causes only while the counts are current.
-  const counted = (state === 'FAILING' && latestFlow.state === 'FLOWING') || latestFlow.causes.some(({ code }) => code === 'OUTBOX_LATE' || code === 'EVENTS_UNREAD');
+  const counted = (state === 'FAILING' && latestFlow.state === 'FLOWING') || ['OUTBOX_LATE', 'KAFKA_UNAVAILABLE', 'EVENTS_UNREAD'].some(isCause);
   const current = table && (state === 'OK' || counted);
   showWaiting('outbox', current ? balance.unpublished : undefined);
-  showWaiting('kafka', current ? balance.unread : undefined);
+  if (isCause('KAFKA_UNAVAILABLE')) showCount('kafka', 'Offline', 'does not respond');
+  else showWaiting('kafka', current ? balance.unread : undefined);
   showWarnings(report);
 }
 
@@ -46,7 +50,7 @@ function showArrivals(report) {
 function showInbox({ reason, lastFailure, fallback, pending, refused }) {
   showRefused(refused);
   showWaiting('inbox', pending.emails, pending.oldestMillis);
-  paused = reason === 'MANUAL';
+  suspendedAt = reason === 'MANUAL' ? 'inbox' : reason ? 'provider' : undefined; // the provider is not at fault for a pause
   showDelay();
   byId('fallback').textContent = fallback?.active
       ? `Emails go to the fallback provider ${fallback.name}. The primary provider’s last failure: ${lastFailure ?? 'not recorded'}` : '';

@@ -7,11 +7,10 @@ import { capitalized, duration } from '../format.js';
 
 /** The stage of each cause. A check that has failed blames none. @type {Record<string, string>} */
 const STAGES = {
-  SHOP_OUTBOX_UNREADABLE: 'table', SHOP_OUTBOX_LATE: 'table', ORDER_SERVICE_UNAVAILABLE: 'table',
+  SHOP_OUTBOX_UNREADABLE: 'table', SHOP_OUTBOX_LATE: 'table',
   OUTBOX_LATE: 'outbox',
-  EVENTS_UNREAD: 'kafka', EVENTS_MISSING: 'kafka', LISTENER_FAILING: 'kafka',
+  KAFKA_UNAVAILABLE: 'kafka', EVENTS_UNREAD: 'kafka', EVENTS_MISSING: 'kafka', LISTENER_FAILING: 'kafka',
   LEDGER_NOT_VERIFIED: 'inbox', EMAILS_LATE: 'inbox', SEND_LOOP_FAILING: 'inbox',
-  SENDING_SUSPENDED: 'provider',
 };
 
 /**
@@ -39,11 +38,11 @@ const paragraph = text => element('p', '', ...text.split('`').map((part, index) 
 const causeItem = ({ problem, detail, fix }) =>
     element('li', 'card attention', element('strong', '', problem), element('p', '', capitalized(detail)), paragraph(fix));
 
-/** Returns the marked stages. @param {boolean} [paused] whether sending is suspended although the provider is not at fault */
-export function markStages(paused) {
+/** Returns the marked stages. @param {string} [suspendedAt] the stage at which sending is suspended now, which is newer than the flow */
+export function markStages(suspendedAt) {
   const { state, causes } = latestFlow;
-  const delayed = causes.map(({ code }) => paused && code === 'SENDING_SUSPENDED' ? 'inbox' : STAGES[code ?? '']);
-  for (const stage of new Set(Object.values(STAGES))) {
+  const delayed = causes.map(({ code }) => code === 'SENDING_SUSPENDED' ? suspendedAt : STAGES[code ?? '']);
+  for (const stage of new Set([...Object.values(STAGES), 'provider'])) {
     setContent(byId(`stage-${stage}`).querySelector('.mark'), delayed.includes(stage) ? 'Held up here' : '');
   }
   byId('causes').dataset.tone = state === 'DELAYED' ? 'bad' : 'wait';

@@ -2,10 +2,11 @@ package id.kabar.notification.kafka;
 
 import id.kabar.notification.settings.NotificationSettings;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
@@ -26,8 +27,8 @@ public class Topics {
   private final TopicMonitor payments;
   private final TopicMonitor otherEvents;
 
-  /** Topics whose failure has been logged. */
-  private final Set<String> failing = new HashSet<>();
+  /** The failure of each topic's latest check. Only the first in a row is logged. */
+  private final Map<String, KafkaException> failing = new ConcurrentHashMap<>();
 
   Topics(
       NotificationSettings settings,
@@ -56,7 +57,7 @@ public class Topics {
       check.run();
       failing.remove(topic);
     } catch (KafkaException e) {
-      if (failing.add(topic)) {
+      if (failing.put(topic, e) == null) {
         log.warn("Failed to check Kafka topic {}; retrying: {}", topic, e.toString());
       }
     }
@@ -64,6 +65,11 @@ public class Topics {
 
   private MessageListenerContainer container(String id) {
     return Objects.requireNonNull(containers.getListenerContainer(id), id);
+  }
+
+  /** Whether the latest poll got no response. A rejection is a response. */
+  public boolean areUnreachable() {
+    return failing.get(names.orderPaid()) instanceof TimeoutException;
   }
 
   /** False while Kafka is unavailable or denies access. */

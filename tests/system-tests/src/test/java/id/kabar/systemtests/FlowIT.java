@@ -73,7 +73,7 @@ class FlowIT {
             "kafka",
             () -> kabar.freeze(Kabar.KAFKA),
             () -> kabar.thaw(Kabar.KAFKA),
-            LATE_EVENTS,
+            "Kafka does not respond",
             false),
         new Outage(
             "provider",

@@ -77,6 +77,11 @@ enum Alert {
       "Kabar's outbox is late",
       "Run `kabar outbox status` for the cause. If it gets no response, start outbox-relay.",
       "Emails no longer wait in Kabar's outbox"),
+  KAFKA_UNAVAILABLE(
+      1,
+      "Kafka does not respond",
+      "Start Kafka, or restore the connection to it. The events wait in Kabar's outbox, and are then published automatically.",
+      "Kafka responds again"),
   SHOP_OUTBOX_LATE(
       2,
       "The shop's outbox is late",

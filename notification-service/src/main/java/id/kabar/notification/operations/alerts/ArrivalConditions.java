@@ -1,6 +1,7 @@
 package id.kabar.notification.operations.alerts;
 
 import id.kabar.notification.kafka.ListenerFailures;
+import id.kabar.notification.kafka.Topics;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -12,11 +13,12 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
  * Observes what delays emails on their way from the shop to this service. It reads the database and
- * order-service, never Kafka.
+ * order-service, and never waits for Kafka.
  */
 @Component
 record ArrivalConditions(
@@ -24,6 +26,7 @@ record ArrivalConditions(
     OrderService orders,
     OrderDirectory directory,
     ListenerFailures listeners,
+    Topics topics,
     Clock clock) {
 
   /** False if the settings leave a part of the way unobserved. */
@@ -46,13 +49,22 @@ record ArrivalConditions(
     }
     found.add(orderService(false));
     found.add(reconciliation());
-    events
-        .unpublishedFor(Flow.LATE_AFTER)
-        .ifPresent(late -> found.add(of(Alert.OUTBOX_LATE, late)));
+    found.addAll(ofOutbox());
     if (!listening.holds()) { // one incident for one cause
       events.unreadFor(Flow.LATE_AFTER).ifPresent(late -> found.add(of(Alert.EVENTS_UNREAD, late)));
     }
     return found;
+  }
+
+  /** If this service cannot reach Kafka either, the relay is not the cause of late events. */
+  private List<Observation> ofOutbox() {
+    Stream<Overdue> late = events.unpublishedFor(Flow.LATE_AFTER).stream();
+    return topics.areUnreachable()
+        ? late.map(each -> of(Alert.KAFKA_UNAVAILABLE, each)).filter(Observation::holds).toList()
+        : Stream.concat(
+                late.map(each -> of(Alert.OUTBOX_LATE, each)),
+                Stream.of(Observation.counted(Alert.KAFKA_UNAVAILABLE, "Late events", 0)))
+            .toList();
   }
 
   private Observation reconciliation() {

@@ -123,6 +123,7 @@ class Messages {
           SENDING_SUSPENDED,
           LEDGER_NOT_VERIFIED,
           OUTBOX_LATE,
+          KAFKA_UNAVAILABLE,
           SHOP_OUTBOX_LATE,
           SHOP_OUTBOX_UNREADABLE,
           RECONCILIATION_FAILING ->

@@ -38,7 +38,7 @@ class AlertTest {
           case REPORTS_REJECTED -> rule("order", "ReportsRejected");
           case SHOP_OUTBOX_LATE -> rule("order", "ShopOutboxLate");
           case SHOP_OUTBOX_UNREADABLE -> rule("order", "ShopOutboxUnreadable");
-          case OUTBOX_LATE -> rule("outbox", "OutboxNotPublishing");
+          case OUTBOX_LATE, KAFKA_UNAVAILABLE -> rule("outbox", "OutboxNotPublishing");
         };
 
     assertThat(rule).containsEntry("for", alert.delay().toMinutes() + "m");

@@ -12,6 +12,7 @@ import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.PendingEmails;
 import id.kabar.notification.kafka.ListenerFailures;
+import id.kabar.notification.kafka.Topics;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -64,12 +65,13 @@ class FlowMonitorTest {
   private final OrderDirectory directory = mock();
   private final SendLoopHealth loop = mock();
   private final ListenerFailures listeners = mock();
+  private final Topics topics = mock();
   private final Clock clock = mock();
   private final MeterRegistry meters = new SimpleMeterRegistry();
   private final SendingConditions ofSending =
       new SendingConditions(sending, routes, inbox, failedCalls, ledger, loop);
   private final ArrivalConditions ofArrival =
-      new ArrivalConditions(events, orders, directory, listeners, clock);
+      new ArrivalConditions(events, orders, directory, listeners, topics, clock);
   private final Messages messages =
       new Messages(new AlertSettings(null, "http://localhost"), "", GivenSettings.email());
   private FlowMonitor monitor;
@@ -105,6 +107,8 @@ class FlowMonitorTest {
           send-loop overdue,  DELAYED,        SEND_LOOP_FAILING,          0, false, ERROR
           listener unread,    DELAYED,        LISTENER_FAILING,           0, false, ERROR
           unpublished failing,DELAYED,        OUTBOX_LATE,               90, false, ERROR
+          unpublished no-kafka,DELAYED,       KAFKA_UNAVAILABLE,         90, false, ERROR
+          no-kafka,           FLOWING,        ,                            , false, OK
           late-rows,          DELAYED,        SHOP_OUTBOX_LATE,          90, true,  WARNING
           no-grant,           DELAYED,        SHOP_OUTBOX_UNREADABLE,     0, true,  ERROR
           timeout,            DELAYED,        SHOP_OUTBOX_UNREADABLE,     0, true,  ERROR
@@ -203,6 +207,26 @@ class FlowMonitorTest {
   }
 
   @Test
+  void noIncidentOfTheOutboxOrOfKafkaEndsUntilKafkaResponds() {
+    given("no-kafka");
+    when(events.unpublishedFor(any())).thenReturn(Optional.of(new Overdue(0, null)));
+    assertThat(ofArrival.observe())
+        .extracting(Observation::alert)
+        .doesNotContain(Alert.KAFKA_UNAVAILABLE);
+
+    given("unpublished");
+    assertThat(ofArrival.observe())
+        .extracting(Observation::alert)
+        .doesNotContain(Alert.OUTBOX_LATE);
+
+    when(topics.areUnreachable()).thenReturn(false);
+    assertThat(ofArrival.observe())
+        .filteredOn(each -> each.alert() == Alert.KAFKA_UNAVAILABLE)
+        .extracting(Observation::holds)
+        .containsExactly(false);
+  }
+
+  @Test
   void messagesCountWhatIsDelayed() {
     Stream.of("missing", "unpublished", "late-rows").forEach(this::given);
 
@@ -272,6 +296,7 @@ class FlowMonitorTest {
           when(events.unpublishedFor(Flow.LATE_AFTER)).thenReturn(Optional.of(LATE));
       case "failing" ->
           when(events.reconciliationFailure()).thenReturn(Optional.of("Kafka does not respond"));
+      case "no-kafka" -> when(topics.areUnreachable()).thenReturn(true);
       case "disabled" -> when(events.areTracked()).thenReturn(false);
       case "late-rows" -> when(orders.shopOutbox()).thenReturn(withFailedRows(true));
       case "no-grant" -> when(orders.shopOutbox()).thenReturn(ShopOutbox.unreadable("no grant"));

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.WebElement;
 
 /** The overview for operators and readers, in a browser. */
@@ -108,6 +110,33 @@ class OverviewPageIT extends ServiceWithWebhooks {
         .map(WebElement::getText)
         .containsExactly("Unknown", "7", "2", "5", "Unknown", "3");
     assertThat(browser.text("#stages")).containsOnlyOnce("Held up here");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "KAFKA_UNAVAILABLE, null, stage-kafka",
+    "SENDING_SUSPENDED, \"OUTAGE\", stage-provider",
+    "SENDING_SUSPENDED, null, ''", // resumed since the flow was checked
+    "ORDER_SERVICE_UNAVAILABLE, null, ''"
+  })
+  void marksNoHealthyStage(String cause, String suspension, String marked) {
+    open("operator");
+    browser.run(
+        """
+        const responses = {
+          '/flow': { state: 'DELAYED', causes: [{ code: '%s', problem: 'The cause', detail: '', fix: '' }] },
+          '/provider': { reason: %s, pending: { emails: 4711 } },
+        };
+        window.fetch = async url => Response.json(responses[url.slice(origin.length)] ?? null);
+        """
+            .formatted(cause, suspension));
+
+    browser.shows("#causes", "The cause");
+    browser.shows("#stage-inbox", "711");
+    assertThat(browser.all("#stages li"))
+        .filteredOn(stage -> stage.getText().contains("Held up here"))
+        .map(stage -> stage.getDomAttribute("id"))
+        .containsExactlyElementsOf(marked.isEmpty() ? List.of() : List.of(marked));
   }
 
   @Test
