@@ -17,7 +17,10 @@ const PAGE_SIZE = 50;
 const POINTER_REST_MILLIS = 2000;
 
 /** @type {Record<string, number>} */
-const PERIOD_HOURS = { hour: 1, day: 24, week: 7 * 24, month: 30 * 24 };
+const PERIOD_HOURS = { hour: 1, day: 24 };
+
+/** Calendar days, as in the chart. @type {Record<string, string>} */
+const PERIOD_DAYS = { week: '7', month: '30' };
 
 const state = typedById('filter-state', HTMLSelectElement);
 const kind = typedById('filter-kind', HTMLSelectElement);
@@ -76,7 +79,7 @@ function query() {
   const [since = '', until = ''] = filter.period.includes('/') ? filter.period.split('/') : [];
   const parameters = {
     ...stateParameters(), kind: filter.kind, after: filter.after, limit: String(PAGE_SIZE),
-    since: hours ? new Date(Date.now() - hours * 3600000).toISOString() : since, until,
+    since: hours ? new Date(Date.now() - hours * 3600000).toISOString() : since, until, days: PERIOD_DAYS[filter.period],
   };
   return new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
 }

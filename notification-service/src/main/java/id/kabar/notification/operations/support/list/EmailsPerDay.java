@@ -2,6 +2,7 @@ package id.kabar.notification.operations.support.list;
 
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.web.Problems;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 class EmailsPerDay {
 
-  private static final long DAYS = 30;
+  private static final int DAYS = 30;
 
   /** A count is reused for this multiple of its duration, which limits its load to about 1%. */
   private static final int REUSE_FACTOR = 100;
@@ -59,6 +60,12 @@ class EmailsPerDay {
       reuseUntil = start.plus(Duration.between(start, clock.instant()).multipliedBy(REUSE_FACTOR));
     }
     return counts;
+  }
+
+  /** The start of this many calendar days, of which today is the last. */
+  Instant startOfLast(int count) {
+    Problems.within("days", count, DAYS);
+    return startOf(LocalDate.ofInstant(clock.instant(), zone).minusDays(count - 1L)).toInstant();
   }
 
   private OffsetDateTime startOf(LocalDate day) {

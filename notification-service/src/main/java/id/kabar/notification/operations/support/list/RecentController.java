@@ -3,6 +3,7 @@ package id.kabar.notification.operations.support.list;
 import id.kabar.notification.web.Problems;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -33,6 +34,7 @@ class RecentController {
       @RequestParam(defaultValue = "") String kind,
       @RequestParam(defaultValue = "") String since,
       @RequestParam(defaultValue = "") String until,
+      @RequestParam @Nullable Integer days,
       @RequestParam(defaultValue = "") String nextActor,
       @RequestParam(defaultValue = "false") boolean attention,
       @RequestParam(defaultValue = "false") boolean refused,
@@ -40,8 +42,12 @@ class RecentController {
       @RequestParam(defaultValue = "50") int limit,
       HttpServletRequest request) {
     Problems.within("limit", limit, MAX_LIMIT);
+    if (days != null && !since.isEmpty()) {
+      throw Problems.badRequest("days: takes the place of since; omit one of the two");
+    }
+    String start = days == null ? since : perDay.startOfLast(days).toString();
     return emails.page(
-        EmailFilter.read(state, kind, since, until, nextActor, attention, refused),
+        EmailFilter.read(state, kind, start, until, nextActor, attention, refused),
         after.isEmpty() ? null : Position.parse(after),
         limit,
         Problems.maySeeCustomerData(request));

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 import tools.jackson.databind.JsonNode;
@@ -363,6 +365,27 @@ class EmailListPageIT extends ServiceWithWebhooks {
     assertThat(browser.isVisible("#row-" + today)).isFalse();
     assertThat(browser.text("#days-total")).startsWith(browser.text("#filter-period :checked"));
     browser.assertAccessible("day");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"week, 7", "month, 30"})
+  void periodOfDaysListsTheDaysThatTheChartCounts(String period, int days) {
+    UUID first = records().paid();
+    UUID before = records().paid();
+    awaitSent(first);
+    awaitSent(before);
+    String since = get("/emails/daily").at("/days/" + (30 - days) + "/since").asString();
+    String move =
+        "update processed_event set received_at = cast(? as timestamptz) - cast(? as interval), type = ? where event_id = ?";
+    String type = "id.kabar.OrderRefunded.v1"; // keeps both on the first page
+    jdbc.sql(move).params(since, "0", type, first).update();
+    jdbc.sql(move).params(since, "1 ms", type, before).update();
+
+    open("#/?kind=refund&period=" + period);
+
+    browser.shows("#row-" + first, "Sent");
+    browser.shows("#days-total", "Last " + days + " days");
+    assertThat(browser.isVisible("#row-" + before)).isFalse();
   }
 
   @Test
