@@ -61,12 +61,20 @@ export function setContent(parent, ...content) {
 export const definitions = pairs => element('dl', '',
     ...pairs.flatMap(([term, value]) => value ? [element('dt', '', term), element('dd', '', value)] : []));
 
-/** @param {string} text shown at the top of the page; an empty one hides the notice */
+/** @param {string} text stays in view until it is replaced; an empty one hides the notice */
 export function notify(text, bad = false) {
   const notice = byId('notice');
   if (notice.textContent !== text) notice.textContent = text; // a screen reader announces every assignment
   notice.className = bad ? 'notice bad' : 'notice';
   notice.hidden = !text;
+}
+
+const NOTICE_MILLIS = 8000;
+
+/** @param {string} success disappears after a while, because it covers a part of the page */
+export function announce(success) {
+  notify(success);
+  setTimeout(() => byId('notice').textContent === success && notify(''), NOTICE_MILLIS);
 }
 
 /** @param {unknown} problem */

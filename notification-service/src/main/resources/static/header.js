@@ -1,8 +1,8 @@
 // The header of every page: the navigation, the account, Sign out and the banners.
-import { button, element, link, messageOf, notify } from './dom.js';
+import { button, element, link } from './dom.js';
 import { banner, watchFlow } from './flow.js';
 import { inWords } from './format.js';
-import { onAccount, request, root } from './session.js';
+import { RequestFailed, onAccount, request, root } from './session.js';
 
 const pages = [
   link('Emails', `${root}/#/`),
@@ -16,12 +16,16 @@ function markCurrentPage() {
   for (const page of pages) page.ariaCurrent = page === current ? 'page' : null;
 }
 
+/** Not the page's notice, which the next update replaces. */
+const signOutProblem = Object.assign(element('p'), { id: 'sign-out-problem', role: 'alert', hidden: true });
+
 async function signOut() {
   try {
     await request('POST', '/logout');
     location.assign(`${root}/login#signed-out`);
   } catch (problem) {
-    notify(`You are still signed in: ${messageOf(problem)}`, true);
+    signOutProblem.textContent = `Signing out failed, so you may still be signed in. ${problem instanceof RequestFailed ? problem.message : 'Check your connection and try again.'}`;
+    signOutProblem.hidden = false;
   }
 }
 
@@ -31,7 +35,7 @@ document.body.prepend(element('header', 'site',
     element('strong', '', 'Kabar'),
     Object.assign(element('nav', '', ...pages), { ariaLabel: 'Pages' }),
     element('p', 'account', account, Object.assign(button('Sign out', signOut), { id: 'sign-out' })),
-    redirect, banner));
+    signOutProblem, redirect, banner));
 
 onAccount(({ name, role, redirectTo }) => {
   account.textContent = name === inWords(role) ? name : `${name} (${inWords(role)})`;

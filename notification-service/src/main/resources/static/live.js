@@ -35,6 +35,7 @@ async function poll() {
 /** @param {Load} loader called at once, and then periodically; it reads through `get`, which marks polling as such */
 export async function keepUpdated(loader) {
   load = loader;
+  document.addEventListener('visibilitychange', () => document.hidden || update(true));
   await refresh();
   setTimeout(poll, INTERVAL_MILLIS);
 }

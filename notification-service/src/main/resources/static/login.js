@@ -7,17 +7,19 @@ const username = typedById('username', HTMLInputElement);
 const password = typedById('password', HTMLInputElement);
 const submit = typedById('submit', HTMLButtonElement);
 
+function noResponse() {
+  return Promise.reject(new Error('Kabar did not respond. Check your connection and try again.'));
+}
+
 async function signIn() {
   const signal = AbortSignal.timeout(30000);
   const body = new URLSearchParams({ username: username.value, password: password.value });
-  const response = await fetch(new URL('login', root), { method: 'POST', headers, body, signal }).catch(() => {
-    throw new Error('Kabar is not responding. Check your connection and try again.');
-  });
+  const response = await fetch(new URL('login', root), { method: 'POST', headers, body, signal }).catch(noResponse);
   if (!response.ok) {
     const problem = await response.json().catch(() => ({}));
     throw new Error(problem.detail ?? `Signing in failed with HTTP ${response.status}. Try again.`);
   }
-  if ((await fetch(new URL('me', root), { headers, signal })).status === 401) {
+  if ((await fetch(new URL('me', root), { headers, signal }).catch(noResponse)).status === 401) {
     throw new Error('The password is right, but the browser did not keep the session. Allow cookies for this site.');
   }
 }

@@ -7,6 +7,9 @@ export const root = location.origin + new URL('.', import.meta.url).pathname.sli
 
 export const isSupport = () => document.body.dataset.role === 'SUPPORT';
 
+/** The account that the page shows. The server rejects its requests once another one has signed in. */
+let shownAccount = '';
+
 export class RequestFailed extends Error {
   /**
    * @param {string} message
@@ -32,16 +35,20 @@ export async function request(method, path, body, { background = false } = {}) {
     method,
     headers: {
       'X-Kabar-Page': 'true', // a 401 must not open the browser's own prompt
+      ...(shownAccount && { 'X-Kabar-Account': shownAccount }),
       ...(background && { 'X-Kabar-Background': 'true' }), // does not extend the session
       ...(body && { 'Content-Type': 'application/json' }),
     },
     body: body && JSON.stringify(body),
     signal: AbortSignal.timeout(15000),
+  }).catch(cause => {
+    const advice = method === 'GET' ? 'Check your connection.' : 'It may have received the request, so check the result before you try again.';
+    throw new Error(`Kabar did not respond. ${advice}`, { cause });
   });
-  if (response.status === 401) location.reload(); // shows the sign-in form at this URL
+  if (response.status === 401) location.reload(); // shows the sign-in form at this URL, or the current account
   const json = response.status === 204 ? {} : await response.json().catch(() => null);
   if (!response.ok) {
-    throw new RequestFailed(json?.detail ?? `${method} ${new URL(response.url).pathname} returned HTTP ${response.status}`, response.status, json?.type);
+    throw new RequestFailed(json?.detail ?? `The request to Kabar failed with HTTP ${response.status}.`, response.status, json?.type);
   }
   if (!json) throw new Error('Kabar’s response was incomplete or unreadable.');
   return json;
@@ -59,6 +66,7 @@ export function onAccount(listener) {
 export async function loadRole() {
   if (!document.body.dataset.role) {
     const account = await request('GET', '/me');
+    shownAccount = new URLSearchParams({ name: account.name }).toString();
     showAccount(account);
     document.body.dataset.role = account.role;
   }

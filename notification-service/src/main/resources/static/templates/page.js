@@ -156,6 +156,7 @@ function fitHeight(frame) {
 function showTestResult(text, bad = false) {
   byId('test-result').textContent = text;
   byId('test-result').className = text && (bad ? 'problem' : 'notice');
+  if (text) byId('test-result').scrollIntoView({ block: 'nearest' });
 }
 
 /** @param {Selection} selection */
@@ -169,7 +170,7 @@ async function sendTest({ kind, language: locale, brand: name }) {
     if (accepted) showTestResult(`The provider accepted the ${kind} email for ${to}.`);
     else showTestResult(`The test failed: ${answer}.${settings ? ` Check ${settings}.` : ''}`, true);
   } catch (problem) {
-    const timedOut = problem instanceof DOMException && problem.name === 'TimeoutError';
+    const timedOut = problem instanceof Error && problem.cause instanceof DOMException && problem.cause.name === 'TimeoutError';
     showTestResult(timedOut ? 'The provider is slow to respond. The email may still arrive.' : messageOf(problem), true);
   } finally {
     send.disabled = false;

@@ -1,5 +1,7 @@
 package id.kabar.notification.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.operators.OperatorAuthentication;
 import jakarta.servlet.FilterChain;
@@ -7,6 +9,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.URLEncoder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -28,6 +31,9 @@ final class SessionFilter extends OncePerRequestFilter {
 
   /** Marks a request that no user caused. */
   private static final String BACKGROUND = "X-Kabar-Background";
+
+  /** The account that a page shows, as the encoded form field {@code name}. */
+  private static final String SHOWN_ACCOUNT = "X-Kabar-Account";
 
   private static final Logger log = LoggerFactory.getLogger(SessionFilter.class);
 
@@ -52,6 +58,7 @@ final class SessionFilter extends OncePerRequestFilter {
         SessionCookie.tokens(request).stream()
             .flatMap(token -> sessions.resume(token, extend).stream())
             .findFirst()
+            .filter(account -> isShown(account, request))
             .ifPresent(account -> authenticate(account, request, response));
       }
       chain.doFilter(request, response);
@@ -61,6 +68,12 @@ final class SessionFilter extends OncePerRequestFilter {
         ProblemAdvice.ofDatabase(e).writeTo(response);
       }
     }
+  }
+
+  /** All tabs share the cookie. After a sign-in in another one, a page gets a 401 and reloads. */
+  private static boolean isShown(UserDetails account, HttpServletRequest request) {
+    String shown = request.getHeader(SHOWN_ACCOUNT);
+    return shown == null || shown.equals("name=" + URLEncoder.encode(account.getUsername(), UTF_8));
   }
 
   private static void authenticate(

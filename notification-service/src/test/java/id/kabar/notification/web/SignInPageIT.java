@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.RunningService;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class SignInPageIT extends RunningService {
@@ -59,6 +62,52 @@ class SignInPageIT extends RunningService {
     browser.visit(url("/login"));
     browser.signIn("tamu", "look");
     browser.shows("#account", "tamu (reader)");
+  }
+
+  @Test
+  void pageNeverActsAsAnAccountThatItDoesNotShow() {
+    UUID event = rejected();
+    browser.visitSignedOut(url("/dead-letters/#" + idOf(event)));
+    browser.signIn("tamu", "look");
+    browser.shows("#account", "tamu (reader)");
+
+    browser.run(
+        """
+        const body = new URLSearchParams({ username: 'operator', password: 'secret' });
+        return fetch('/login', { method: 'POST', body }).then(() => import('/session.js')).then(({ request }) => {
+          request('POST', '/dead-letters/%s/discard', { reason: 'as another account' }).catch(() => {});
+        });
+        """
+            .formatted(idOf(event)));
+
+    browser.shows("#account", "operator");
+    assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
+  }
+
+  @Test
+  void failedSignOutStaysVisibleAfterTheConnectionReturns() {
+    browser.visitSignedOut(url("/"));
+    browser.signIn("agent", "secret");
+    browser.shows("#account", "agent");
+    browser.run(
+        "window.send = fetch; window.fetch = () => Promise.reject(new TypeError('Failed to fetch'))");
+
+    browser.click("#sign-out");
+    browser.shows("#notice", "This page may be out of date: Kabar did not respond.");
+    browser.run("window.fetch = send");
+
+    eventually().until(() -> !browser.isVisible("#notice"));
+    assertThat(browser.text("header")).contains("still be signed in").doesNotContain("fetch");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/templates, agent, Templates", "/dead-letters, operator, Dead letters"})
+  void pageOpensWithoutItsFinalSlash(String path, String user, String title) {
+    browser.visitSignedOut(url(path + "#/"));
+    browser.signIn(user, "secret");
+
+    browser.shows("h1", title);
+    assertThat(browser.url()).isEqualTo(url(path + "/#/"));
   }
 
   private String url(String path) {
