@@ -1,6 +1,6 @@
 // The dialog for one dead letter.
 import { confirmAction } from '../confirm.js';
-import { byId, definitions, element, link, notify, showProblem } from '../dom.js';
+import { announce, byId, definitions, element, link, notify, showProblem } from '../dom.js';
 import { causeName, formatTime, inWords, logClues, plural, time } from '../format.js';
 import { request } from '../session.js';
 import { emailTitle } from '../support/words.js';
@@ -112,7 +112,8 @@ byId('letter-replay').addEventListener('click', () => {
     run: async ({ reason }) => {
       const { state, detail } = await request('POST', `/dead-letters/${id}/replay`, obstacle ? { force: true, reason } : {});
       byId('letter').close();
-      notify(state === 'OPEN' ? `Dead letter ${id} is still open: ${detail}` : `Dead letter ${id} is queued for sending.`, state === 'OPEN');
+      if (state === 'OPEN') notify(`Dead letter ${id} is still open: ${detail}`, true);
+      else announce(`Dead letter ${id} is queued for sending.`);
     },
   });
 });
@@ -124,7 +125,7 @@ byId('letter-discard').addEventListener('click', () => {
     run: async ({ reason }) => {
       await request('POST', `/dead-letters/${id}/discard`, { reason });
       byId('letter').close();
-      notify(`Dead letter ${id} was discarded.`);
+      announce(`Dead letter ${id} was discarded.`);
     },
   });
 });

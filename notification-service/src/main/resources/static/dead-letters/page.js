@@ -1,49 +1,13 @@
-// The dead-letter list, its filter and bulk actions.
+// The dead-letter list, its replays and bulk actions.
 import { confirmAction } from '../confirm.js';
-import { button, byId, element, notify, showProblem } from '../dom.js';
-import { CAUSES, UUID, causeName, formatTime, logClues, plural, time } from '../format.js';
+import { announce, button, byId, element, messageOf, setContent, showProblem } from '../dom.js';
+import { causeName, logClues, plural, time } from '../format.js';
 import { keepUpdated, refresh } from '../live.js';
 import { request } from '../session.js';
-import { STATES, isUnknown, openDetails, orderLink, retryOf, stateOf, titleOf } from './details.js';
+import { isUnknown, openDetails, orderLink, retryOf, stateOf, titleOf } from './details.js';
+import { filterInWords, filterQuery, readFilter, selectsOpen } from './filter.js';
 
 const PAGE = 50;
-
-// The filter
-
-const choices = byId('filter').elements;
-choices.state.append(...Object.entries({ ...STATES, DISCARDED: 'Handled or discarded' }).map(([state, name]) => new Option(name, state)), new Option('All', ''));
-choices.cause.append(new Option('All', ''), ...Object.entries(CAUSES).map(([cause, name]) => new Option(name, cause)));
-
-function filter() {
-  const wanted = {};
-  for (const [name, value] of new FormData(byId('filter'))) {
-    if (value.trim()) wanted[name] = name === 'since' || name === 'until' ? new Date(value).toISOString() : value.trim();
-  }
-  return wanted;
-}
-
-/** Replaces an order number in the filter with the order's ID. */
-async function withOrderId(wanted, get = path => request('GET', path)) {
-  if (!wanted.orderId || UUID.test(wanted.orderId)) return wanted;
-  const { orders } = await get('/orders?' + new URLSearchParams({ orderNumber: wanted.orderId }));
-  if (orders.length === 0) throw new Error(`No order has the number “${wanted.orderId}”.`);
-  return { ...wanted, orderId: orders[0].id };
-}
-
-function filterInWords(wanted) {
-  const words = [];
-  if (wanted.cause) words.push('with the cause “' + CAUSES[wanted.cause] + '”');
-  if (wanted.orderId) words.push('of order ' + wanted.orderId);
-  if (wanted.kind) words.push('of the kind “' + wanted.kind + '”');
-  if ('copies' in wanted) words.push(wanted.copies ? 'among the shop’s copies' : 'without the shop’s copies');
-  if (wanted.since) words.push('that failed since ' + formatTime(wanted.since));
-  if (wanted.until) words.push('that failed before ' + formatTime(wanted.until));
-  return words.join(', ');
-}
-
-byId('filter').addEventListener('submit', event => event.preventDefault());
-byId('filter').addEventListener('change', () => refresh());
-byId('filter').addEventListener('reset', () => setTimeout(refresh));
 
 function showCauses(counts) {
   const open = Object.entries(counts).filter(([, states]) => states.OPEN > 0);
@@ -53,6 +17,15 @@ function showCauses(counts) {
 }
 
 // Replays
+
+/** In the words of `kabar dead-letters replay`. */
+function outcomesOf({ state, today, replayed, refused, waiting }) {
+  const notQueued = Object.values(today).reduce((rest, count) => rest - count, replayed);
+  return Object.entries({
+    'sent': today.RESOLVED, 'being sent': today.REPLAYED, 'failed again': today.OPEN, 'discarded': today.DISCARDED,
+    'replaced by a new email or still unreadable': notQueued, 'skipped': refused, [state === 'RUNNING' ? 'waiting' : 'left open']: waiting,
+  }).filter(([, count]) => count > 0).map(([outcome, count]) => `${count.toLocaleString()} ${outcome}`).join(', ');
+}
 
 function showJobs(jobs) {
   const recent = jobs.filter(job => job.state === 'RUNNING' || Date.now() - new Date(job.endedAt) < 600000).slice(0, 5);
@@ -69,22 +42,19 @@ function showJobs(jobs) {
       item.id = 'job-' + job.id;
       byId('jobs').append(item);
     }
-    const done = job.replayed + job.refused;
-    item.querySelector('p').textContent = `Replay ${job.id} by ${job.request.by}: ${done} of ${plural(job.letters, 'dead letter')}`
-        + (job.refused ? `, ${job.refused} skipped` : '')
-        + (job.state === 'DONE' ? ', done' : job.state === 'CANCELLED' ? ', cancelled' : '')
-        + (job.waitsFor ? `. Waiting for ${job.waitsFor}.` : '');
+    item.querySelector('p').textContent = `Replay ${job.id} by ${job.request.by} is ${job.state.toLowerCase()}: ${outcomesOf(job)}.`
+        + (job.waitsFor ? ` Waiting for ${job.waitsFor}.` : '');
     item.querySelector('progress').max = Math.max(1, job.letters);
-    item.querySelector('progress').value = done;
+    item.querySelector('progress').value = job.replayed + job.refused;
     item.querySelector('progress').setAttribute('aria-label', 'Replay ' + job.id);
-    item.querySelector('button').hidden = job.state !== 'RUNNING';
+    item.querySelector('progress').hidden = item.querySelector('button').hidden = job.state !== 'RUNNING';
   }
 }
 
 async function cancelJob(id) {
   try {
     const job = await request('POST', `/dead-letters/jobs/${id}/cancel`);
-    notify(`Replay ${id} was cancelled; ${plural(job.waiting, 'dead letter')} not replayed.`);
+    announce(`Replay ${id} was cancelled; ${plural(job.waiting, 'dead letter')} not replayed.`);
   } catch (problem) {
     showProblem(problem);
   }
@@ -110,7 +80,7 @@ function row(letter) {
   return made;
 }
 
-function showLetters(letters, more) {
+function showLetters(letters, more, whyNone = 'No dead letters match the filter.') {
   const body = byId('letters');
   const shown = new Set(letters.map(letter => 'letter-' + letter.id));
   for (const item of [...body.children]) if (!shown.has(item.id)) item.remove();
@@ -132,15 +102,16 @@ function showLetters(letters, more) {
     item.querySelector('.attempts').textContent = letter.attempts;
     item.querySelector('.replays').textContent = letter.replays + letter.redrives;
   });
+  setContent(byId('none'), whyNone);
   byId('none').hidden = letters.length > 0;
   byId('more').hidden = !more;
-  const actable = letters.length > 0 && (filter().state ?? 'OPEN') === 'OPEN';
+  const actable = letters.length > 0 && selectsOpen();
   byId('replay-all').disabled = byId('discard-all').disabled = !actable;
   byId('arrived').hidden = !letters.some(isUnknown);
 }
 
-async function letters(get) {
-  const wanted = await withOrderId(filter(), get);
+async function findLetters(get) {
+  const wanted = await readFilter(get);
   const found = [];
   let after = null;
   for (let page = 0; page < pages; page++) {
@@ -150,28 +121,42 @@ async function letters(get) {
     after = response.next;
     if (!after) break;
   }
-  showLetters(found, after !== null);
+  return { found, more: after !== null };
+}
+
+/** The filter of the rows that are shown, or null if it could not be applied. */
+let listed = null;
+
+async function loadLetters(get) {
+  const query = filterQuery();
+  if (query !== listed) pages = 1;
+  byId('filter-active').textContent = query ? ' (active)' : '';
+  try {
+    const { found, more } = await findLetters(get);
+    if (query !== filterQuery()) return;
+    showLetters(found, more);
+    listed = query;
+  } catch (problem) {
+    if (query !== filterQuery()) return;
+    if (query === listed) throw problem; // the rows stay, marked as out of date
+    showLetters([], false, messageOf(problem));
+    listed = null;
+  }
 }
 
 byId('more').addEventListener('click', () => { pages++; refresh(); });
 
-let last = '';
-
 async function load(get) {
-  const asked = JSON.stringify(filter());
-  if (asked !== last) pages = 1;
-  last = asked;
-  byId('filter-active').textContent = asked === JSON.stringify({ state: 'OPEN' }) ? '' : ' (active)';
-  const [causes, jobs] = await Promise.all([get('/dead-letters/causes'), get('/dead-letters/jobs'), letters(get)]);
+  const [causes, jobs] = await Promise.all([get('/dead-letters/causes'), get('/dead-letters/jobs'), loadLetters(get)]);
   showCauses(causes);
   showJobs(jobs.jobs);
 }
 
-// Bulk actions
+// Bulk actions: each applies only to what its dry run has counted
 
-function bulkFilter() {
-  const { state, ...wanted } = filter();
-  return withOrderId(wanted.copies ? { ...wanted, copies: wanted.copies === 'true' } : wanted);
+async function bulkFilter() {
+  const { state, ...wanted } = await readFilter(path => request('GET', path));
+  return wanted.copies ? { ...wanted, copies: wanted.copies === 'true' } : wanted;
 }
 
 byId('replay-all').addEventListener('click', async () => {
@@ -184,8 +169,8 @@ byId('replay-all').addEventListener('click', async () => {
           + (dry.notLookedAt ? `, ${dry.notLookedAt.toLocaleString()} exceed the limit of one request.` : '.'),
       refusals: dry.refusals, reason: 'optional', rate: true, label: 'Replay', none: dry.replayed === 0,
       run: async ({ reason, perSecond }) => {
-        const report = await request('POST', '/dead-letters/replay', { ...wanted, perSecond, reason, limit: dry.matched - dry.notLookedAt });
-        notify(report.job ? `Replay ${report.job.id} started for ${plural(report.job.letters, 'dead letter')}.` : 'No dead letters were left to replay.');
+        const report = await request('POST', '/dead-letters/replay', { ...wanted, ...dry.counted, perSecond, reason, limit: dry.matched - dry.notLookedAt });
+        announce(report.job ? `Replay ${report.job.id} started for ${plural(report.job.letters, 'dead letter')}.` : 'No dead letters were left to replay.');
       },
     });
   } catch (problem) {
@@ -202,9 +187,8 @@ byId('discard-all').addEventListener('click', async () => {
       text: `${plural(dry.discarded, 'open dead letter')} ${filterInWords(wanted)} will be discarded. Their emails will not be sent.`,
       reason: 'required', label: 'Discard', danger: true, none: dry.discarded === 0,
       run: async ({ reason }) => {
-        // The oldest are taken first, so the limit spares those that failed while the dialog was open.
-        const done = await request('POST', '/dead-letters/discard', { ...wanted, reason, limit: dry.discarded });
-        notify(`${plural(done.discarded, 'dead letter')} discarded.`);
+        const done = await request('POST', '/dead-letters/discard', { ...wanted, ...dry.counted, reason, limit: dry.discarded });
+        announce(`${plural(done.discarded, 'dead letter')} discarded.`);
       },
     });
   } catch (problem) {
@@ -218,7 +202,7 @@ byId('arrived').addEventListener('click', () => {
     title: `It arrived: ${plural(ids.length, 'selected email')}`, reason: 'optional', label: 'It arrived', none: ids.length === 0,
     text: ids.length > 0 ? 'Confirm that the recipient or the provider has each one. Nothing is sent.' : 'First select the emails that are in the provider’s log.',
     run: ({ reason }) => request('POST', '/dead-letters/arrived', { ids, reason }),
-    done: ({ arrived }) => notify(`${arrived} of ${plural(ids.length, 'email')} recorded as arrived.`, arrived < ids.length),
+    done: ({ arrived }) => (arrived < ids.length ? showProblem : announce)(`${arrived} of ${plural(ids.length, 'email')} recorded as arrived.`),
   });
 });
 

@@ -5,6 +5,7 @@ import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,11 @@ public class DeadLetterQueries {
         .param("limit", limit)
         .query(DeadLetter.class)
         .list();
+  }
+
+  /** Returns the time of the database, whose clock dates the failures. */
+  public Instant now() {
+    return jdbc.sql("select now()").query(OffsetDateTime.class).single().toInstant();
   }
 
   /** Counts the unresolved dead letters that match. */

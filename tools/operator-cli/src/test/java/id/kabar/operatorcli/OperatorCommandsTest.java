@@ -297,11 +297,29 @@ class OperatorCommandsTest {
         .containsOnlyOnce("May have");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "dead-letters discard --all, 2026-03-14T10:15:00Z",
+    "dead-letters replay --all, 2026-03-14T10:15:00Z",
+    "dead-letters arrived --all, 2026-03-14T10:15:00Z",
+    "notifications discard --kind=low-stock, 2026-03-14T09:00:00.000001Z"
+  })
+  void dryRunPrintsTheOptionThatExcludesLaterEmails(String command, String until)
+      throws IOException {
+    String count =
+        """
+        {"dryRun": true, "matched": 2, "counted": {"until": "2026-03-14T10:15:00Z"}, "newest": "2026-03-14T09:00:00Z"}
+        """;
+
+    assertThat(output(count, (command + " --dry-run").split(" ", -1))).contains("--until " + until);
+  }
+
   @Test
   void countsAndDiscardsAnyNumberOfOpenDeadLetters() throws IOException {
     Iterator<String> responses =
         Stream.of(
                 "{'matched':12001}",
+                "{'matched':12001,'counted':{'until':'2026-03-14T10:15:00.123456Z'}}",
                 "{'BOUNCED':{'RESOLVED':4},'POISON':{'OPEN':1},'REJECTED':{'OPEN':12000}}",
                 "{'matched':0}",
                 "{'matched':1}",
@@ -318,15 +336,17 @@ class OperatorCommandsTest {
           .contains("12001 open dead letters: 1 POISON, 12000 REJECTED", "12000 discarded.");
       assertThat(run.code()).isZero();
       String discard = "POST /dead-letters/discard ";
+      String counted = discard + "{\"orderId\":\"o-1\",\"until\":\"2026-03-14T10:15:00.123456Z\",";
       assertThat(deployment.requests())
           .containsExactly(
               discard + "{\"orderId\":\"o-1\",\"dryRun\":true,\"limit\":1}",
+              discard + "{\"orderId\":\"o-1\",\"dryRun\":true,\"limit\":1}",
               "GET /dead-letters/causes",
-              discard + "{\"orderId\":\"o-1\",\"cause\":\"BOUNCED\",\"dryRun\":true,\"limit\":1}",
-              discard + "{\"orderId\":\"o-1\",\"cause\":\"POISON\",\"dryRun\":true,\"limit\":1}",
-              discard + "{\"orderId\":\"o-1\",\"cause\":\"REJECTED\",\"dryRun\":true,\"limit\":1}",
-              discard + "{\"orderId\":\"o-1\",\"reason\":\"test\"}",
-              discard + "{\"orderId\":\"o-1\",\"reason\":\"test\"}");
+              counted + "\"cause\":\"BOUNCED\",\"dryRun\":true,\"limit\":1}",
+              counted + "\"cause\":\"POISON\",\"dryRun\":true,\"limit\":1}",
+              counted + "\"cause\":\"REJECTED\",\"dryRun\":true,\"limit\":1}",
+              counted + "\"reason\":\"test\"}",
+              counted + "\"reason\":\"test\"}");
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -71,6 +72,9 @@ public final class DeadLetters implements Callable<Integer> {
           Duration.ofSeconds(timeoutSeconds),
           Duration.ofMillis(250),
           () -> count(service, filter.cause) >= awaited);
+      if (reason != null) { // spares the emails that fail after the count
+        until(dryRun(service, filter.cause)).ifPresent(time -> filter.until = time);
+      }
       Map<String, Long> causes = causes(service);
       long open = causes.values().stream().mapToLong(Long::longValue).sum();
       Terminal.info(
@@ -103,12 +107,21 @@ public final class DeadLetters implements Callable<Integer> {
   }
 
   private long count(ServiceClient service, @Nullable String cause) {
+    return dryRun(service, cause).required("matched").asLong();
+  }
+
+  private JsonNode dryRun(ServiceClient service, @Nullable String cause) {
     ObjectNode request = request();
     if (cause != null) {
       request.put("cause", cause);
     }
     request.put("dryRun", true).put("limit", 1); // counts all, but examines only one
-    return service.post(PATH + "/discard", request).required("matched").asLong();
+    return service.post(PATH + "/discard", request);
+  }
+
+  /** The time up to which a dry run has counted; empty for any other response. */
+  private static Optional<Instant> until(JsonNode report) {
+    return report.path("counted").optional("until").map(time -> Instant.parse(time.asString()));
   }
 
   /** Returns how many; a dead letter that is replayed meanwhile is skipped. */
@@ -219,7 +232,14 @@ public final class DeadLetters implements Callable<Integer> {
       try (Deployment deployment = call.deployment()) {
         ServiceClient service = deployment.operator(NOTIFICATION_SERVICE);
         JsonNode report = service.post(PATH + route, this);
-        call.print(followUp.apply(service, report), last -> asText.accept(report, last));
+        call.print(
+            followUp.apply(service, report),
+            last -> {
+              asText.accept(report, last);
+              until(report)
+                  .ifPresent(
+                      time -> Terminal.info("To exclude later failures, use --until %s", time));
+            });
         if (requireMatch && report.required("matched").asLong() == 0) {
           Terminal.error("No open dead letter matched.");
           return 1;

@@ -70,7 +70,7 @@ final class WaitingSelection extends OperatorCall.Request {
     while (!dryRun
         && count(batch, "remaining") > 0
         && count(batch, "inFlight") + count(batch, "remaining") < count(batch, "matched")) {
-      until = Instant.parse(total.required("newest").asString()).plus(1, ChronoUnit.MICROS);
+      until = afterNewest(total);
       batch = service.post(PATH, this);
       total
           .put("discarded", count(total, "discarded") + count(batch, "discarded"))
@@ -90,6 +90,7 @@ final class WaitingSelection extends OperatorCall.Request {
       Terminal.info(
           "Would discard %s, queued from %s to %s.",
           matched, text(result, "oldest"), text(result, "newest"));
+      Terminal.info("To exclude later emails, use --until %s", afterNewest(result));
     } else {
       Terminal.info("Discarded %s of %s.", count(result, "discarded"), matched);
       if (count(result, "discarded") < matched) {
@@ -108,6 +109,10 @@ final class WaitingSelection extends OperatorCall.Request {
           "Dead letters of any kind that remain and will be sent automatically: %s. Keep sending paused, find the unwanted ones with `./kabar dead-letters list --state OPEN`, and discard those by id.",
           deadLetters);
     }
+  }
+
+  private static Instant afterNewest(JsonNode result) {
+    return Instant.parse(result.required("newest").asString()).plus(1, ChronoUnit.MICROS);
   }
 
   private static long count(JsonNode result, String field) {

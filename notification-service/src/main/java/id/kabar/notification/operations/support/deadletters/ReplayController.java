@@ -102,6 +102,26 @@ class ReplayController {
     }
   }
 
+  /**
+   * What a dry run has counted. A request with these two fields includes no dead letter that was
+   * opened since. It needs both: a reopened dead letter keeps its id, and a new bounce has the
+   * earlier time of the provider's report.
+   *
+   * @param until the database's time, unless the request's {@code until} is earlier
+   * @param ids the matches within the limit
+   */
+  record Counted(Instant until, List<Long> ids) {}
+
+  private @Nullable Counted counted(Many request, List<DeadLetter> found) {
+    if (!request.isDryRun()) {
+      return null;
+    }
+    Instant now = queries.now();
+    return new Counted(
+        request.until() != null && request.until().isBefore(now) ? request.until() : now,
+        found.stream().map(DeadLetter::id).toList());
+  }
+
   private List<DeadLetter> matching(Many request) {
     if (request.state() != null && request.state() != DeadLetter.State.OPEN) {
       throw Problems.badRequest("state: only OPEN dead letters can be replayed or discarded");
@@ -134,7 +154,8 @@ class ReplayController {
       Map<Refusal, Long> refusals,
       Map<Refusal, Long> forced,
       long notLookedAt,
-      @Nullable ReplayJob job) {}
+      @Nullable ReplayJob job,
+      @Nullable Counted counted) {}
 
   /** Returns at once; the emails are sent in the background. */
   @Operation(operationId = "replayDeadLetters", summary = "Replay matching dead letters")
@@ -170,7 +191,8 @@ class ReplayController {
                     .filter(each -> RedeliveryPolicy.refusalOfReplay(each, force) == null)
                     .flatMap(each -> Stream.ofNullable(each.refusal()))),
             Math.max(0, matched - found.size()),
-            job);
+            job,
+            counted(request, found));
     return job == null
         ? ResponseEntity.ok(report)
         : ResponseEntity.accepted()
@@ -184,7 +206,8 @@ class ReplayController {
   }
 
   /** The result of a request to discard. */
-  record Discarded(boolean dryRun, long matched, int discarded, long notLookedAt) {}
+  record Discarded(
+      boolean dryRun, long matched, int discarded, long notLookedAt, @Nullable Counted counted) {}
 
   @Operation(operationId = "discardDeadLetters", summary = "Discard matching dead letters")
   @PostMapping("/discard")
@@ -194,20 +217,23 @@ class ReplayController {
     }
     String reason = request.isDryRun() ? "" : Problems.reason(request.reason(), "discard");
     long matched = queries.countUnresolved(request.filter());
-    List<Long> ids = matching(request).stream().map(DeadLetter::id).toList();
+    List<DeadLetter> found = matching(request);
+    List<Long> ids = found.stream().map(DeadLetter::id).toList();
     int discarded =
         request.isDryRun()
             ? ids.size()
             : deadLetters.discard(ids, operator.getName(), reason, request.filter().describe());
     long notLookedAt = Math.max(0, matched - ids.size());
-    return new Discarded(request.isDryRun(), matched, discarded, notLookedAt);
+    return new Discarded(
+        request.isDryRun(), matched, discarded, notLookedAt, counted(request, found));
   }
 
   /**
    * The result of "It arrived", which closes a dead letter with another cause than OUTCOME_UNKNOWN
    * only if its id is given and it may have arrived.
    */
-  record Arrived(boolean dryRun, long matched, int arrived, long notLookedAt) {}
+  record Arrived(
+      boolean dryRun, long matched, int arrived, long notLookedAt, @Nullable Counted counted) {}
 
   @Operation(summary = "Close matching unknown outcomes as arrived")
   @PostMapping("/arrived")
@@ -226,7 +252,12 @@ class ReplayController {
         request.isDryRun()
             ? unknown.size()
             : arrivals.confirmAll(unknown, operator.getName(), reason);
-    return new Arrived(request.isDryRun(), matched, arrived, Math.max(0, matched - found.size()));
+    return new Arrived(
+        request.isDryRun(),
+        matched,
+        arrived,
+        Math.max(0, matched - found.size()),
+        counted(request, found));
   }
 
   /** One page; the next one starts after {@code next}, if there is any. */

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** The dead-letter page in a browser. */
@@ -96,8 +98,120 @@ class DeadLetterPageIT extends RunningService {
         "#act-text", "3 of 4 open dead letters with the cause “Rejected” will be replayed.");
     browser.shows("#act-refusals", "1 skipped: too many replays");
     browser.click("#act-do");
-    browser.shows("#jobs", "4 of 4 dead letters, 1 skipped, done");
+    browser.shows("#jobs", "is done: 3 sent, 1 skipped.");
     events.subList(0, 3).forEach(event -> awaitDeadLetter(event, "RESOLVED REJECTED"));
+  }
+
+  @Test
+  void replayCountsTheEmailsThatFailedAgain() {
+    rejected(2);
+    PROVIDER.answers(422);
+    open();
+
+    browser.click("#replay-all");
+    browser.click("#act-do");
+
+    browser.shows("#jobs", "is done: 2 failed again.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"#discard-all, 1 dead letter discarded.", "#replay-all, started for 1 dead letter."})
+  void bulkActionSparesWhatWasOpenedAfterItsCount(String button, String result) {
+    List<UUID> counted = rejected(3);
+    open();
+    browser.click(button);
+    browser.shows("#act-text", "3 open dead letters");
+
+    operator().post("/dead-letters/" + idOf(counted.get(0)) + "/discard", Map.of("reason", "x"));
+    UUID added = rejected();
+    // A bounce has the time of the provider's report, which can precede the count.
+    jdbc.sql("update dead_letter set last_failed_at = now() - interval '1 h' where event_id = ?")
+        .param(added)
+        .update();
+    UUID reopened = counted.get(1);
+    PROVIDER.answers(422);
+    operator().post("/dead-letters/" + idOf(reopened) + "/replay", Map.of());
+    awaitDeadLetter(reopened, "OPEN REJECTED");
+    browser.find("#act-reason").sendKeys("customers were called", Keys.ENTER);
+
+    browser.shows("#notice", result);
+    assertThat(List.of(added, reopened)).map(this::deadLetterOf).containsOnly("OPEN REJECTED");
+    assertThat(get("/dead-letters/" + idOf(reopened)).at("/letter/replays").asInt()).isOne();
+  }
+
+  @Test
+  void dryRunKeepsAnEarlierUntil() {
+    String until = "2020-01-01T00:00:00Z";
+
+    assertThat(
+            operator()
+                .post("/dead-letters/discard", Map.of("dryRun", true, "until", until))
+                .at("/counted/until")
+                .asString(""))
+        .isEqualTo(until);
+  }
+
+  @Test
+  void dateWithoutATimeSelectsNothing() {
+    rejected();
+    open();
+    browser.click("#filters summary");
+
+    browser.find("[name=until]").sendKeys("01022020");
+
+    browser.shows("#none", "Enter both a date and a time for “Failed before”");
+    assertThat(browser.isVisible("#letters tr, #discard-all:enabled, #replay-all:enabled"))
+        .isFalse();
+    browser.click("#clear");
+    browser.shows("#letters", "Rejected");
+  }
+
+  @Test
+  void unknownOrderNumberEmptiesTheList() {
+    rejected();
+    open();
+    browser.click("#filters summary");
+
+    browser.find("[name=orderId]").sendKeys("<b>INV/0", Keys.TAB);
+
+    browser.shows("#none", "No order has the number “<b>INV/0”.");
+    assertThat(browser.isVisible("#letters tr, #discard-all:enabled, #notice")).isFalse();
+  }
+
+  @Test
+  void filterSurvivesReloadAndBack() {
+    rejected();
+    open();
+    browser.click("#filters summary");
+    browser.click("[name=state] [value='']");
+    browser.click("[name=cause] [value=WITHDRAWN]");
+    assertThat(browser.url()).endsWith("/dead-letters/#/?state=&cause=WITHDRAWN");
+
+    browser.run("history.back()");
+    browser.shows("[name=cause] :checked", "All");
+    browser.shows("#letters", "Rejected");
+    browser.open(browser.url());
+
+    browser.shows("#filters summary", "active");
+    assertThat(browser.text("[name=state] :checked")).isEqualTo("All");
+  }
+
+  @Test
+  void noticeAppearsInViewOfAScrolledPage() {
+    long id = idOf(rejected(5).getFirst());
+    browser.size(360, 400);
+    open();
+
+    browser.click("#letter-%s button".formatted(id));
+    browser.click("#letter-replay");
+    browser.click("#act-do");
+
+    browser.shows("#notice", "is queued");
+    assertThat(browser.is("scrollY > 0")).isTrue();
+    assertThat(
+            browser.is(
+                "(it => it.top >= 0 && it.bottom <= innerHeight)(notice.getBoundingClientRect())"))
+        .isTrue();
   }
 
   @Test
