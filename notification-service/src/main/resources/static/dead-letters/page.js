@@ -30,7 +30,7 @@ function outcomesOf({ state, today, replayed, refused, waiting }) {
 function showJobs(jobs) {
   const recent = jobs.filter(job => job.state === 'RUNNING' || Date.now() - new Date(job.endedAt) < 600000).slice(0, 5);
   byId('jobs-section').hidden = recent.length === 0;
-  byId('jobs-section').classList.toggle('ended', recent.every(job => job.state !== 'RUNNING'));
+  byId('jobs-section').classList.toggle('ended', recent.every(job => job.state !== 'RUNNING' && !job.today.OPEN));
   const shown = new Set(recent.map(job => 'job-' + job.id));
   for (const item of [...byId('jobs').children]) if (!shown.has(item.id)) item.remove();
   for (const job of recent) {
