@@ -9,7 +9,6 @@ import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.ParsedEvent;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
@@ -96,9 +95,9 @@ public class EmailComposer {
     return byType;
   }
 
-  /** As {@link #compose(ParsedEvent, RequestForm)}, for a preview. */
+  /** As {@link #compose(ParsedEvent, SenderForm)}, for a preview. */
   public Optional<Email> compose(Envelope envelope) {
-    return compose(ParsedEvent.of(envelope), RequestForm.FIRST)
+    return compose(ParsedEvent.of(envelope), SenderForm.OWN)
         .map(DerivedBodies.CONVERTER::forStaff);
   }
 
@@ -112,7 +111,7 @@ public class EmailComposer {
    *     restore
    * @throws id.kabar.notification.orderservice.AddressInDoubt if a correction failed or was lost
    */
-  public Optional<Outgoing> compose(ParsedEvent event, RequestForm form) {
+  public Optional<Outgoing> compose(ParsedEvent event, SenderForm form) {
     Envelope envelope = event.envelope();
     UUID emailId = event.fields().uuid("emailId");
     Listing listing =
@@ -150,7 +149,7 @@ public class EmailComposer {
 
     Optional<Outgoing> email =
         switch (content) {
-          case Content.Template _ -> Optional.of(renderer.render(kind, data, form));
+          case Content.Template _ -> Optional.of(renderer.render(kind, data));
           case Content.Message message -> messages.compose(json, message, event.original(), form);
         };
     return email.map(

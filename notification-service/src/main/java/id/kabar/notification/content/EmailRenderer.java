@@ -1,14 +1,12 @@
 package id.kabar.notification.content;
 
 import com.samskivert.mustache.MustacheException;
-import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.FormatTags;
 import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.NumberOrder;
 import id.kabar.notification.content.templates.RenderLimitExceeded;
 import id.kabar.notification.event.DerivedEvents;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.store.FailureReason;
@@ -44,9 +42,9 @@ class EmailRenderer {
     this.templates = templates;
   }
 
-  Email render(EmailKind kind, EventData event, RequestForm form) {
+  Email render(EmailKind kind, EventData event) {
     return render(
-        kind, event, templates.select(EmailKinds.brandOf(kind, event), kind, locale(event)), form);
+        kind, event, templates.select(EmailKinds.brandOf(kind, event), kind, locale(event)));
   }
 
   /** The shop reads its copy in its own language. */
@@ -55,11 +53,6 @@ class EmailRenderer {
   }
 
   Email render(EmailKind kind, EventData event, Templates.Selection selection) {
-    return render(kind, event, selection, RequestForm.FIRST);
-  }
-
-  private Email render(
-      EmailKind kind, EventData event, Templates.Selection selection, RequestForm form) {
     EmailTemplate template = selection.template();
     if (event.isRequested()
         && !event.has("secret")
@@ -69,7 +62,6 @@ class EmailRenderer {
           "the request lacks \"secret\": true, which example.json has, so support can read this email");
     }
     Map<String, Object> context = context(kind, event, template, selection.branding());
-    context.put(DerivedBodies.FORMER, form.formerBodies());
     Object given = context.getOrDefault("data", "");
     context.put("data", ExpectedData.of(given, template));
     renderings.acquireUninterruptibly();

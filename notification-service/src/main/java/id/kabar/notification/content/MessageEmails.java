@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.DerivedEvents;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.orderservice.attachment.Message;
@@ -56,12 +55,12 @@ class MessageEmails {
    * @param original the event under which order-service keeps the message
    */
   Optional<Outgoing> compose(
-      ObjectNode json, Content.Message announced, UUID original, RequestForm form) {
+      ObjectNode json, Content.Message announced, UUID original, SenderForm form) {
     var event = new EventData(json);
     var stored = new StoredEvent(json);
     String brand = EmailKinds.brandOf(new FolderKind(event.kind()), event);
     Branding branding = templates.branding(brand);
-    if (form.sender() != SenderForm.OWN) {
+    if (form != SenderForm.OWN) {
       RenderWarnings.add(
           "the provider rejected its own sender or reply address, so the configured one was used");
     }
@@ -74,7 +73,7 @@ class MessageEmails {
                       email(
                           fields, event.address("customerEmail"), branding, form, stored.isBulk());
                   case Message.Mime(RawMessage mime) ->
-                      rawEmail(mime, event, stored, branding, form.sender());
+                      rawEmail(mime, event, stored, branding, form);
                 })
         .map(
             email ->
@@ -128,13 +127,13 @@ class MessageEmails {
   }
 
   private static Email email(
-      Message.Fields message, String to, Branding branding, RequestForm form, boolean bulk) {
-    boolean configured = form.sender() == SenderForm.CONFIGURED;
+      Message.Fields message, String to, Branding branding, SenderForm form, boolean bulk) {
+    boolean configured = form == SenderForm.CONFIGURED;
     String subject = Mailbox.literal(message.subject());
     String text = message.text();
     if (text == null) {
       String derived =
-          DerivedBodies.textOf(requireNonNullElse(message.html(), ""), form.formerBodies());
+          DerivedBodies.textOf(requireNonNullElse(message.html(), ""));
       text = derived.isEmpty() ? subject : derived;
     }
     Map<String, String> headers = new HashMap<>(EmailRenderer.HEADERS);
@@ -146,7 +145,7 @@ class MessageEmails {
         to,
         subject,
         text,
-        message.html() == null ? DerivedBodies.htmlOf(text, form.formerBodies()) : message.html(),
+        message.html() == null ? DerivedBodies.htmlOf(text) : message.html(),
         configured ? branding.replyTo() : replyTo(message, branding),
         headers,
         List.of(),

@@ -1,7 +1,7 @@
 package id.kabar.notification.inbox;
 
 import id.kabar.notification.event.Envelope;
-import id.kabar.notification.event.RequestForm;
+import id.kabar.notification.provider.conversion.SenderForm;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param attachmentBytes an upper bound of the size of its attachments and its message; null if it
  *     has neither
  * @param claimedAt by {@link System#nanoTime()}
+ * @param form as earlier attempts left it, because a repeat under an idempotency key must be
+ *     identical
  */
 public record ClaimedEmail(
     Envelope envelope,
@@ -30,7 +32,7 @@ public record ClaimedEmail(
     Lane lane,
     @Nullable Long attachmentBytes,
     long claimedAt,
-    RequestForm form) {
+    SenderForm form) {
 
   public UUID eventId() {
     return envelope.eventId();

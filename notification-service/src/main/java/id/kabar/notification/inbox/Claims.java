@@ -3,7 +3,6 @@ package id.kabar.notification.inbox;
 import static java.util.stream.Collectors.toSet;
 
 import id.kabar.notification.event.Envelope;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.StoredHeaders;
@@ -348,8 +347,7 @@ public class Claims {
         lane,
         row.getObject("attachment_bytes", Long.class),
         now,
-        new RequestForm(
-            SenderForm.valueOf(row.getString("sender_form")), row.getBoolean("former_bodies")));
+        SenderForm.valueOf(row.getString("sender_form")));
   }
 
   private static void logIfDuplicate(ResultSet row) throws SQLException {

@@ -3,7 +3,7 @@ package id.kabar.notification.sending;
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.ParsedEvent;
-import id.kabar.notification.event.RequestForm;
+import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.provider.Outgoing;
@@ -103,7 +103,7 @@ class Drafts {
   }
 
   /** Proceeds without the lock after {@code maxWait}, so that slow drafts do not limit the rate. */
-  private Optional<Outgoing> composeAlone(ParsedEvent event, RequestForm form, Duration maxWait) {
+  private Optional<Outgoing> composeAlone(ParsedEvent event, SenderForm form, Duration maxWait) {
     boolean locked = false;
     try {
       locked = composing.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS);

@@ -151,7 +151,7 @@ class EmailPreparer {
     SenderForm nextSender =
         composer
             .senderFallback(event, content)
-            .filter(next -> next.compareTo(email.form().sender()) > 0)
+            .filter(next -> next.compareTo(email.form()) > 0)
             .orElse(null);
     return new Ready(
         content, event.visibility(), nextSender, composer.hasOwnSender(event, content));

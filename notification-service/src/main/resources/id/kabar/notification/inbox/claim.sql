@@ -99,17 +99,17 @@ with due as materialized (
     where event_id = any(array(select event_id from inspected where status = 'DUPLICATE'))
 )
 (select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported as replayed, copy_of, bytes as attachment_bytes, secret,
-        expiries, unknown_since, unknown_provider, unknown_attempts, sender_form, former_bodies,
+        expiries, unknown_since, unknown_provider, unknown_attempts, sender_form,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
  from ready
  -- The function writes the claims to the ledger, and returns the unknown outcomes from before them.
  -- It updates the same inbox rows as "counted", so its argument makes that update run first.
  join claim_emails(array(select event_id from ready where expiries = expired_claims union all table counted),
-                   :claim, cast(:lifetime as interval), nullif(:sendingThrough, ''), older_version => false) c
+                   :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
    on c.event = event_id
  order by turn)
 union all
-select status, event_id, order_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null
+select status, event_id, order_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null
 from inspected
 where status <> 'READY'

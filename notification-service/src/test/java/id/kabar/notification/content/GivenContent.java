@@ -6,7 +6,6 @@ import static org.mockito.Mockito.mock;
 
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventJson;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.attachment.Downloads;
@@ -108,11 +107,7 @@ public final class GivenContent {
   }
 
   Email email(Envelope event) {
-    return email(event, RequestForm.FIRST);
-  }
-
-  Email email(Envelope event, RequestForm form) {
     var data = new EventData(EventJson.parse(event.data()));
-    return renderer.render(kinds.of(event.type(), data), data, form);
+    return renderer.render(kinds.of(event.type(), data), data);
   }
 }

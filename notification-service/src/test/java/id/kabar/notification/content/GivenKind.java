@@ -3,7 +3,6 @@ package id.kabar.notification.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.event.EventTypes;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
 import java.io.IOException;
@@ -19,7 +18,6 @@ final class GivenKind {
 
   final GivenContent content;
   List<String> warnings = List.of();
-  RequestForm form = RequestForm.FIRST;
 
   /** Takes names of files and their contents in turn. */
   GivenKind(Path folder, String... files) throws IOException {
@@ -50,7 +48,7 @@ final class GivenKind {
         found.during(
             () ->
                 content.email(
-                    content.kinds.read(EventTypes.REQUESTED, event.getBytes(UTF_8)), form));
+                    content.kinds.read(EventTypes.REQUESTED, event.getBytes(UTF_8))));
     warnings = found.list();
     return email;
   }

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.conversion.SenderForm;
 import java.io.IOException;
@@ -264,17 +263,13 @@ class LinksTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"false, café, $19⁹⁹", "true, caf, $1999"})
-  void onlyAnAttemptOfTheReleasedVersionKeepsItsDerivedParts(
-      boolean former, String path, String price) throws IOException {
+  @Test
+  void derivesTheMissingPartOfAKind() throws IOException {
     var text = new GivenKind(folder.resolve("text"), "body.txt", "https://s.example/café");
     var html = new GivenKind(folder.resolve("html"), "body.html", "$19<sup>99</sup>");
-    text.form = new RequestForm(SenderForm.OWN, former);
-    html.form = text.form;
 
-    assertThat(hrefs(text.email("{}"))).containsExactly("https://s.example/" + path);
-    assertThat(html.email("{}").text()).startsWith(price);
+    assertThat(hrefs(text.email("{}"))).containsExactly("https://s.example/café");
+    assertThat(html.email("{}").text()).startsWith("$19⁹⁹");
   }
 
   @Test

@@ -12,7 +12,6 @@ import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.ParsedEvent;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.attachment.Downloads;
@@ -165,7 +164,7 @@ class MessageEmailsTest {
 
     var second =
         composer()
-            .compose(ParsedEvent.of(event()), new RequestForm(SenderForm.CONFIGURED, false))
+            .compose(ParsedEvent.of(event()), SenderForm.CONFIGURED)
             .orElseThrow();
 
     assertThat(compose(event()).replyTo()).isEqualTo("\"ani.\"@example.com");

@@ -12,7 +12,6 @@ import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.ParsedEvent;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.orderservice.attachment.Message;
@@ -276,7 +275,7 @@ class MimeMessagesTest {
     var copy =
         (Email)
             composer
-                .compose(ParsedEvent.of(SHOP.kinds.shopCopies(event).getFirst()), RequestForm.FIRST)
+                .compose(ParsedEvent.of(SHOP.kinds.shopCopies(event).getFirst()), SenderForm.OWN)
                 .orElseThrow();
 
     assertThat(copy.to()).isEqualTo("books@toko.example");
@@ -304,6 +303,6 @@ class MimeMessagesTest {
 
   private RawEmail compose(Envelope envelope, SenderForm sender) {
     return (RawEmail)
-        composer.compose(ParsedEvent.of(envelope), new RequestForm(sender, false)).orElseThrow();
+        composer.compose(ParsedEvent.of(envelope), sender).orElseThrow();
   }
 }

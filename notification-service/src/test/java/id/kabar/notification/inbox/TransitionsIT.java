@@ -7,7 +7,6 @@ import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.recovery.redelivery.GivenReplays;
 import id.kabar.notification.store.Cause;
@@ -153,7 +152,7 @@ class TransitionsIT {
   @Test
   void configuredSenderOutlastsADeadLetter() {
     ClaimedEmail first = store.claimOnly(email);
-    assertThat(first.form()).isEqualTo(RequestForm.FIRST);
+    assertThat(first.form()).isEqualTo(SenderForm.OWN);
 
     fallBack(first);
     ClaimedEmail second = store.claims.claim(upTo(1)).getFirst();
@@ -164,7 +163,7 @@ class TransitionsIT {
     assertThat(second.failures()).isZero();
     assertThat(store.claimOnly(email).form())
         .isEqualTo(second.form())
-        .isEqualTo(new RequestForm(SenderForm.CONFIGURED, false));
+        .isEqualTo(SenderForm.CONFIGURED);
   }
 
   @Test
@@ -178,8 +177,8 @@ class TransitionsIT {
     store.markSent(store.claimOnly(later));
     store.retry(second, Cause.CREDENTIALS_REFUSED);
 
-    assertThat(second.form().sender()).isEqualTo(SenderForm.CONFIGURED);
-    assertThat(store.claimOnly(email).form()).isEqualTo(RequestForm.FIRST);
+    assertThat(second.form()).isEqualTo(SenderForm.CONFIGURED);
+    assertThat(store.claimOnly(email).form()).isEqualTo(SenderForm.OWN);
   }
 
   @Test
@@ -187,12 +186,12 @@ class TransitionsIT {
     fallBack(store.claimOnly(email));
     store.run("update attempt set at = at - interval '2 minutes'");
     ClaimedEmail afterWait = store.claimOnly(email);
-    assertThat(afterWait.form().sender()).isEqualTo(SenderForm.OWN);
+    assertThat(afterWait.form()).isEqualTo(SenderForm.OWN);
 
     fallBack(afterWait);
     store.retry(store.claimOnly(email), Cause.OUTCOME_UNKNOWN);
     store.run("update attempt set at = at - interval '2 minutes'");
-    assertThat(store.claimOnly(email).form().sender()).isEqualTo(SenderForm.CONFIGURED);
+    assertThat(store.claimOnly(email).form()).isEqualTo(SenderForm.CONFIGURED);
   }
 
   private void fallBack(ClaimedEmail claimed) {
@@ -202,32 +201,17 @@ class TransitionsIT {
   }
 
   @Test
-  void formerBodiesLastAsLongAsTheUnknownOutcomeOfVersion050() {
+  void eitherReleaseTakesOverTheClaimOfTheOther() {
     assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED");
-    store.run("update processed_event set former_bodies = true");
     store.expireClaims();
-    for (Cause cause : List.of(Cause.OUTCOME_UNKNOWN, Cause.PROVIDER_UNAVAILABLE, Cause.REJECTED)) {
-      ClaimedEmail repeated = store.claimOnly(email);
-      assertThat(repeated.form().formerBodies()).isTrue();
-      store.retry(repeated, cause);
-    }
+    assertThat(store.claimOnly(email).unknown()).returns(1, UnknownAttempts::count);
+    store.expireClaims();
 
-    store.run("update processed_event set unknown_since = null");
-
-    assertThat(store.claimOnly(email).form().formerBodies()).isFalse();
+    assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED");
   }
 
   @Test
-  void laterClaimOfTheReleasedVersionDoesNotChangeTheBodies() {
-    store.retry(store.claimOnly(email), Cause.OUTCOME_UNKNOWN);
-    assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED");
-    store.expireClaims();
-
-    assertThat(store.claimOnly(email).form().formerBodies()).isFalse();
-  }
-
-  @Test
-  void upgradeKeepsTheBodiesAndTheSizeOfAnEmailInFlight() {
+  void upgradeKeepsTheUnknownOutcomeAndTheSizeOfAnEmailInFlight() {
     Database database = TestPostgres.shared().freshDatabase("store", "notification_service");
     var flyway =
         Flyway.configure().dataSource(database.jdbcUrl(), database.user(), database.password());
@@ -245,7 +229,7 @@ class TransitionsIT {
       upgraded.expireClaims();
 
       assertThat(upgraded.claimOnly(email))
-          .returns(true, claimed -> claimed.form().formerBodies())
+          .returns("smtp", claimed -> claimed.unknown().provider())
           .returns(7L, ClaimedEmail::attachmentBytes);
     }
   }

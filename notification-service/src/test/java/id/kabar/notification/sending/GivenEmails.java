@@ -5,7 +5,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.event.Envelope;
-import id.kabar.notification.event.RequestForm;
+import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.UnknownAttempts;
@@ -36,7 +36,7 @@ public final class GivenEmails {
         Lane.SMALL,
         null,
         System.nanoTime(),
-        RequestForm.FIRST);
+        SenderForm.OWN);
   }
 
   /** An email whose event announces one file. */
@@ -54,7 +54,7 @@ public final class GivenEmails {
         lane,
         bytes,
         System.nanoTime(),
-        RequestForm.FIRST);
+        SenderForm.OWN);
   }
 
   public static ClaimedEmail secret() {
@@ -83,7 +83,7 @@ public final class GivenEmails {
         lane,
         null,
         System.nanoTime(),
-        RequestForm.FIRST);
+        SenderForm.OWN);
   }
 
   public static UnknownAttempts unknown(

@@ -47,13 +47,11 @@ final class LinkFinder {
   private static final String CLOSING = ")]}";
 
   private final String text;
-  private final boolean former;
   private int start;
   private int end;
 
-  LinkFinder(String text, boolean former) {
+  LinkFinder(String text) {
     this.text = text;
-    this.former = former;
   }
 
   /** Advances to the next URL, and returns whether there is one. */
@@ -64,7 +62,7 @@ final class LinkFinder {
       int limit = endOfWord(scheme.end());
       Matcher certain = in(CERTAIN, scheme.end(), limit);
       end = certain.lookingAt() ? certain.end() : scheme.end();
-      if (!former && end < limit) {
+      if (end < limit) {
         extend(limit);
       }
       if (end > scheme.end()) {
@@ -84,7 +82,7 @@ final class LinkFinder {
 
   private int endOfWord(int host) {
     int limit = nextEnd(host);
-    if (!former && in(HOST, host, limit).lookingAt()) {
+    if (in(HOST, host, limit).lookingAt()) {
       Matcher inside = in(INSIDE_PATH, limit, text.length());
       while (inside.region(limit, text.length()).lookingAt()) {
         limit = nextEnd(inside.end());

@@ -34,7 +34,6 @@ final class PlainText implements NodeVisitor {
   private static final Pattern PADDING =
       Pattern.compile("\\h?(?:[\\u00ad\\u034f\\u200b-\\u200d\\u2060\\u2800\\ufeff]++\\h*+){2,}+");
 
-  private final boolean former;
   private final StringBuilder out = new StringBuilder();
 
   /** The text inside links, without what this class adds to it. */
@@ -59,10 +58,6 @@ final class PlainText implements NodeVisitor {
   /** Set in a superscript or subscript after a digit, so that 19 and 99 do not become 1999. */
   private @Nullable String shiftedDigits;
 
-  PlainText(boolean former) {
-    this.former = former;
-  }
-
   String result() {
     var stripped = new StringBuilder();
     out.toString().lines().forEach(line -> stripped.append(line.strip()).append('\n'));
@@ -74,17 +69,16 @@ final class PlainText implements NodeVisitor {
   public void head(Node node, int depth) {
     if (node instanceof TextNode textNode) {
       String text = openPreElements > 0 ? textNode.getWholeText() : textNode.text();
-      add(shifted(former ? text : PADDING.matcher(text).replaceAll(" ")));
+      add(shifted(PADDING.matcher(text).replaceAll(" ")));
       addToLabels(text);
     } else if (node instanceof Element element) {
-      if (former || out.length() != numberEnd || !element.nameIs("p")) {
+      if (out.length() != numberEnd || !element.nameIs("p")) {
         separate(element);
       }
       if (element.hasAttr("href")) {
         openLinks.put(element, labels.length());
       }
-      if (!former
-          && struckOut == null
+      if (struckOut == null
           && (STRUCK_OUT.contains(element.normalName())
               || element.attr("style").contains("line-through"))) {
         struckOut = element;
@@ -101,7 +95,7 @@ final class PlainText implements NodeVisitor {
         case "img" -> add(element.attr("alt"));
         case "sup", "sub" ->
             shiftedDigits =
-                !former && Character.isDigit(last(out))
+                Character.isDigit(last(out))
                     ? SHIFTED_DIGITS.get(element.normalName())
                     : null;
         default -> {}
@@ -133,7 +127,7 @@ final class PlainText implements NodeVisitor {
     Integer number =
         openLists.computeIfPresent(
             item.parent(), (_, last) -> number(item.attr("value"), last + 1));
-    return former || number == null ? "- " : number + ". ";
+    return number == null ? "- " : number + ". ";
   }
 
   private static int number(String attribute, int otherwise) {

@@ -8,7 +8,7 @@ record TextFromHtml(EmailTemplate.Part subject, EmailTemplate.Part html)
 
   @Override
   public String execute(Map<String, Object> context) {
-    String text = DerivedBodies.textOf(html.execute(context), DerivedBodies.isFormer(context));
+    String text = DerivedBodies.textOf(html.execute(context));
     return text.isEmpty() ? subject.execute(context) : text;
   }
 }

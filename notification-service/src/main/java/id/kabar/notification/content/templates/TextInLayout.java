@@ -64,14 +64,14 @@ record TextInLayout(
   String execute(Map<String, Object> context) {
     Map<String, Object> around = new HashMap<>(context);
     around.put(SUBJECT, subject.execute(context).strip());
-    around.put(TEXT, html(text.execute(context).strip(), DerivedBodies.isFormer(context)));
+    around.put(TEXT, html(text.execute(context).strip()));
     around.put("customerName", ""); // the text has its own greeting, or none
     return layout.execute(around);
   }
 
-  static String html(String text, boolean former) {
+  static String html(String text) {
     var html = new StringBuilder();
-    var url = new LinkFinder(text, former);
+    var url = new LinkFinder(text);
     int position = 0;
     while (url.find()) {
       String link = escape(text.substring(url.start(), url.end()));

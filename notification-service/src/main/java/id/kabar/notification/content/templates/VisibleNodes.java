@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses HTML and visits each visible node of its body once. A tree takes many times the size of
- * its source, so a long document is visited and discarded in portions while it is parsed.
+ * its source, so a long document is visited and discarded in portions while it is parsed. Unlike
+ * in a browser, a misplaced tag therefore moves no content of an earlier portion.
  */
 final class VisibleNodes implements NodeFilter {
 
@@ -38,7 +39,6 @@ final class VisibleNodes implements NodeFilter {
   private static final Pattern HIDDEN = Pattern.compile("(?i)display\\s*:\\s*none");
 
   private final NodeVisitor visitor;
-  private final boolean whole;
 
   /** The elements that remain from earlier portions. */
   private final Set<Node> kept = new HashSet<>();
@@ -54,20 +54,14 @@ final class VisibleNodes implements NodeFilter {
 
   private long portionSize;
 
-  private VisibleNodes(NodeVisitor visitor, boolean whole) {
+  private VisibleNodes(NodeVisitor visitor) {
     this.visitor = visitor;
-    this.whole = whole;
   }
 
-  /**
-   * Warns if it omits the end of the document.
-   *
-   * @param whole whether to use one portion; only then does a misplaced tag move earlier content
-   *     exactly as in a browser
-   */
-  static void visit(String html, NodeVisitor visitor, boolean whole) {
+  /** Warns if it omits the end of the document. */
+  static void visit(String html, NodeVisitor visitor) {
     try (var parser = new StreamParser(Parser.htmlParser())) {
-      var nodes = new VisibleNodes(visitor, whole);
+      var nodes = new VisibleNodes(visitor);
       nodes.parse(html, parser);
       parser.document().body().filter(nodes);
     }
@@ -116,8 +110,7 @@ final class VisibleNodes implements NodeFilter {
 
   @SuppressWarnings("ThreadPriorityCheck")
   private void visitFullPortion() {
-    // A whole tree must be finished first, so that there is at most one per core.
-    if (whole || document == null || portionSize < PORTION_SIZE) {
+    if (document == null || portionSize < PORTION_SIZE) {
       return;
     }
     portionSize = 0;
