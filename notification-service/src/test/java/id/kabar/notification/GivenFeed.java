@@ -102,7 +102,7 @@ public final class GivenFeed implements AutoCloseable {
 
   private Map<String, ?> body(String uri) {
     if (uri.startsWith("/corrected-orders")) {
-      return Map.of("orderIds", List.of(), "next", Instant.now());
+      return Map.of("orderIds", List.of(), "nextCursor", new UUID(0, 0));
     }
     if (uri.startsWith("/shop-outbox")) {
       return Map.of("enabled", false, "waiting", 0, "late", false, "failed", 0, "rows", List.of());

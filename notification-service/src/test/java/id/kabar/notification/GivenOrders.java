@@ -43,7 +43,7 @@ public final class GivenOrders {
           "/orders", "{\"orders\":[]}",
           "/emails", "{\"emails\":[]}",
           "/events/[^/]+/attachments", "{\"attachments\":[]}",
-          "/corrected-orders", "{\"next\":\"1970-01-01T00:00:00Z\"}",
+          "/corrected-orders", "{\"nextCursor\":\"%s\"}".formatted(new UUID(0, 0)),
           "/rejected-reports",
               "{\"open\":0,\"reports\":[],\"wrongRecipients\":{\"open\":0,\"rows\":0,\"lastHour\":0}}",
           "/shop-outbox", NO_SHOP_OUTBOX);
@@ -85,7 +85,7 @@ public final class GivenOrders {
     server.stubFor(
         get(urlPathEqualTo("/corrected-orders"))
             .willReturn(
-                okJson("{\"orderIds\":[\"%s\"],\"next\":\"%s\"}".formatted(order, Instant.now()))));
+                okJson("{\"orderIds\":[\"%s\"],\"nextCursor\":\"%s\"}".formatted(order, UUID.randomUUID()))));
   }
 
   /** Returns this state of the order's address, which is also its digest. */
@@ -103,8 +103,8 @@ public final class GivenOrders {
   public void confirmed(UUID order, String address) {
     String state = hasAddress(order, address, Instant.now(), false);
     String list =
-        "{\"orderIds\":[\"%s\"],\"addresses\":[%s],\"next\":\"%s\"}"
-            .formatted(order, state, Instant.now());
+        "{\"orderIds\":[\"%s\"],\"addresses\":[%s],\"nextCursor\":\"%s\"}"
+            .formatted(order, state, UUID.randomUUID());
     server.stubFor(get(urlPathEqualTo("/corrected-orders")).willReturn(okJson(list)));
   }
 
@@ -113,14 +113,14 @@ public final class GivenOrders {
     server.stubFor(
         get(urlPathEqualTo("/corrected-orders"))
             .willReturn(
-                okJson("{\"%s\":[%s],\"next\":\"%s\"}".formatted(field, value, Instant.now()))));
+                okJson("{\"%s\":[%s],\"nextCursor\":\"%s\"}".formatted(field, value, UUID.randomUUID()))));
   }
 
   /** Lists this order and event as erased, and no other. */
   public void erased(UUID order, UUID event) {
     String list =
-        "{\"erasedOrderIds\":[\"%s\"],\"erasedEventIds\":[\"%s\"],\"next\":\"%s\"}"
-            .formatted(order, event, Instant.now());
+        "{\"erasedOrderIds\":[\"%s\"],\"erasedEventIds\":[\"%s\"],\"nextCursor\":\"%s\"}"
+            .formatted(order, event, UUID.randomUUID());
     server.stubFor(get(urlPathEqualTo("/corrected-orders")).willReturn(okJson(list)));
   }
 

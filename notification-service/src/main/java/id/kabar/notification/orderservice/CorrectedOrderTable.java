@@ -36,8 +36,8 @@ final class CorrectedOrderTable {
    * @param database changes with every restart, failover and restore
    * @param rewound whether a restore was detected since the table has existed
    * @param nextCursor the last stored change of order-service's list
-   * @param nextSince replaces the cursor for 0.10.0 of either service; null for the beginning
-   * @param ordersRestoredAt the restore of order-service's database that this time follows
+   * @param ordersRestoredAt the restore of order-service's database that the cursor follows; null
+   *     before the first page
    */
   record State(
       long revision,
@@ -45,7 +45,6 @@ final class CorrectedOrderTable {
       String database,
       boolean rewound,
       UUID nextCursor,
-      @Nullable Instant nextSince,
       @Nullable Instant ordersRestoredAt) {
 
     boolean isComplete() {
@@ -106,14 +105,11 @@ final class CorrectedOrderTable {
    * @param corrected the orders whose waiting emails are retried
    */
   void addPage(State state, ListPage page, List<UUID> corrected) {
-    Instant restoredAt = page.restoredAt() == null ? state.ordersRestoredAt() : page.restoredAt();
     jdbc.sql(ADD + ";" + FINISH_PAGE)
         .param("entries", rows(page.entries()))
         .param("cursor", state.nextCursor())
         .param("nextCursor", page.nextCursor())
-        .param("since", Objects.toString(state.nextSince(), null))
-        .param("next", page.next().toString())
-        .param("ordersRestoredAt", Objects.toString(restoredAt, null))
+        .param("ordersRestoredAt", Objects.toString(page.restoredAt(), null))
         .param("corrected", corrected.toArray(UUID[]::new))
         .param(
             "formerAddresses", JsonMapper.shared().writeValueAsString(page.erasedFormerAddresses()))
@@ -136,7 +132,7 @@ final class CorrectedOrderTable {
   /** Makes all instances request the whole list, and emails wait for its last page. */
   void startOver() {
     jdbc.sql(
-            "update corrected_order_state set next_cursor = default, next_since = null, completed_on = ''")
+            "update corrected_order_state set next_cursor = default, orders_restored_at = null, completed_on = ''")
         .update();
   }
 

@@ -1,11 +1,8 @@
 package id.kabar.notification.orderservice;
 
-import static java.util.Objects.requireNonNullElse;
-
 import id.kabar.notification.orderservice.AddressState.Confirmed;
 import id.kabar.notification.orderservice.CorrectedOrderTable.State;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -52,9 +49,6 @@ public class CorrectedOrders {
 
   /** Small enough for the timeout. */
   private static final int PAGE_SIZE = 500;
-
-  /** Without changes, the stored time moves only by this much, so most requests write nothing. */
-  private static final Duration TIME_STEP = Duration.ofSeconds(30);
 
   private static final String UNAVAILABLE =
       "the list of corrected and erased orders is unavailable";
@@ -275,16 +269,14 @@ public class CorrectedOrders {
 
   /** Requests the page at the stored cursor. The client logs a failure. */
   private Received request(State state) {
-    Instant since = requireNonNullElse(state.nextSince(), Instant.EPOCH);
     ListPage page;
     try {
       page =
           client.list(
               ListPage.class,
               TIMEOUT,
-              "/corrected-orders?cursor={cursor}&since={since}&limit={limit}",
+              "/corrected-orders?cursor={cursor}&limit={limit}",
               state.nextCursor(),
-              since,
               PAGE_SIZE);
     } catch (OrderServiceException e) {
       requestAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
@@ -295,16 +287,17 @@ public class CorrectedOrders {
       return Received.NOTHING;
     }
     refusal = null;
-    if (Boolean.TRUE.equals(page.unknownCursor()) || wasRestored(state, page)) {
+    boolean otherRestore = !Objects.equals(state.ordersRestoredAt(), page.restoredAt());
+    if (Boolean.TRUE.equals(page.unknownCursor()) || (otherRestore && state.ordersRestoredAt() != null)) {
       return Received.OTHER_LIST;
     }
     boolean more = Boolean.TRUE.equals(page.more());
     List<ListEntry> added = page.entries().stream().filter(recent::isNew).toList();
     if (more
-        || !state.nextCursor().equals(requireNonNullElse(page.nextCursor(), state.nextCursor()))
+        || !state.nextCursor().equals(page.nextCursor())
         || !added.isEmpty()
         || !page.erasedFormerAddresses().isEmpty()
-        || Duration.between(since, page.next()).abs().compareTo(TIME_STEP) > 0) {
+        || otherRestore) {
       boolean addressChanged = added.stream().anyMatch(it -> it.digest() != null);
       table.addPage(state, page, addressChanged ? page.orderIds() : List.of());
       if (!more) { // old pages would displace entries that order-service has lost
@@ -313,13 +306,6 @@ public class CorrectedOrders {
     }
     recovering = Boolean.TRUE.equals(page.recovering());
     return more ? Received.PART : Received.ALL;
-  }
-
-  /** The stored time then no longer applies. Without a stored restore, it may precede any. */
-  private static boolean wasRestored(State state, ListPage page) {
-    return state.nextSince() != null
-        && page.restoredAt() != null
-        && !page.restoredAt().equals(requireNonNullElse(state.ordersRestoredAt(), Instant.EPOCH));
   }
 
   private <T> T locked(Supplier<T> action) {

@@ -11,11 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A response of order-service's {@code GET /corrected-orders}.
- *
- * @param nextCursor null from 0.10.0, which ignores the cursor and lists the changes since a time
- */
+/** A response of order-service's {@code GET /corrected-orders}. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record ListPage(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<UUID> orderIds,
@@ -27,9 +23,8 @@ record ListPage(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<FormerAddress> erasedFormerAddresses,
     @Nullable Boolean recovering,
     @Nullable Instant restoredAt,
-    Instant next,
     @Nullable Boolean more,
-    @Nullable UUID nextCursor,
+    @JsonSetter(nulls = Nulls.FAIL) UUID nextCursor,
     @Nullable Boolean unknownCursor) {
 
   List<ListEntry> entries() {

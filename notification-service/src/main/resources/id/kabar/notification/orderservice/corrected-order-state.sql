@@ -1,3 +1,3 @@
 select revision, completed_on, ledger_server() || '/' || coalesce(extract(epoch from rewound_at), 0) as database,
-       coalesce(rewound_at > created_at, false) as rewound, next_cursor, next_since, orders_restored_at
+       coalesce(rewound_at > created_at, false) as rewound, next_cursor, orders_restored_at
 from corrected_order_state, ledger_checkpoint

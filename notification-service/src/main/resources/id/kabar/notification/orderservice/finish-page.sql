@@ -1,9 +1,8 @@
 -- Runs in the transaction that adds the page's entries. If the cursor has changed since the request, another instance
 -- has moved it or a failover has moved it back, and the list may lack entries from before this page.
 update corrected_order_state
-set next_cursor = coalesce(cast(:nextCursor as uuid), next_cursor),
-    next_since = cast(:next as timestamptz), orders_restored_at = cast(:ordersRestoredAt as timestamptz)
-where next_cursor = :cursor and next_since is not distinct from cast(:since as timestamptz);
+set next_cursor = :nextCursor, orders_restored_at = cast(:ordersRestoredAt as timestamptz)
+where next_cursor = :cursor;
 
 insert into corrected_order_task (kind, subject, repeat_until)
 select 'CORRECTION', unnest(cast(:corrected as uuid[])), null;

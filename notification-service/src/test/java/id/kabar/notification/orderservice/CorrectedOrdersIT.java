@@ -81,7 +81,7 @@ class CorrectedOrdersIT {
   @BeforeEach
   void backUpBeforeACorrectionAndAnErasure() {
     run("truncate corrected_order, confirmed_address, corrected_order_task");
-    run("update corrected_order_state set next_cursor = default");
+    run("update corrected_order_state set next_cursor = default, orders_restored_at = null");
     respond(list(""));
     startInstance();
     run("drop table if exists backup; create table backup as table corrected_order_state");
@@ -234,17 +234,13 @@ class CorrectedOrdersIT {
   @Test
   void listIsRequestedInPagesAndEmailsWaitForTheLastOneAfterARestore() {
     restoreNotifications();
-    run("update corrected_order_state set next_since = null");
-    Instant second = Instant.EPOCH.plusSeconds(1);
-    Instant third = Instant.EPOCH.plusSeconds(2);
     respond(serviceUnavailable());
-    respondToPage(
-        Instant.EPOCH, "{'orderIds':['%s'],'more':true,'next':'%s'}".formatted(corrected, second));
+    respondAfter(BEGINNING, list("'orderIds':['%s'],'more':true,".formatted(corrected), FIRST));
     CorrectedOrders instance = startInstance();
     assertThat(instance.refreshIfStale()).isFalse();
 
-    respondToPage(second, "{'more':true,'next':'%s'}".formatted(third));
-    respondToPage(third, "{'erasedOrderIds':['%s'],'next':'%s'}".formatted(erased, third));
+    respondAfter(FIRST, list("'more':true,", SECOND));
+    respondAfter(SECOND, list("'erasedOrderIds':['%s'],".formatted(erased), SECOND));
     instance.refresh();
 
     assertKnowsBoth(instance);
@@ -304,10 +300,15 @@ class CorrectedOrdersIT {
     store.run(
         "insert into corrected_order select unnest(?), true", (Object) old.toArray(UUID[]::new));
     String ids = JsonMapper.shared().writeValueAsString(old);
-    respond(list(""));
-    respondToPage(EARLIER, "{'erasedOrderIds':%s,'more':true,'next':'%s'}".formatted(ids, LATER));
-    setCursor(EARLIER);
-    await().until(() -> isPast(running, LATER)); // a large page can exceed the timeout
+    respond(list("", SECOND));
+    respondAfter(FIRST, list("'erasedOrderIds':%s,'more':true,".formatted(ids), SECOND));
+    setCursor(FIRST);
+    await() // a large page can exceed the timeout
+        .until(
+            () -> {
+              running.refresh();
+              return storedCursor().equals(SECOND);
+            });
 
     restoreNotifications();
     running.refresh();
@@ -326,11 +327,11 @@ class CorrectedOrdersIT {
 
   @Test
   void newInstanceContinuesAtTheStoredCursor() {
-    setCursor(EARLIER);
+    setCursor(FIRST);
     respond(serviceUnavailable());
-    respondToPage(EARLIER, "{'erasedOrderIds':['%s'],'next':'%s'}".formatted(erased, LATER));
+    respondAfter(FIRST, list("'erasedOrderIds':['%s'],".formatted(erased), SECOND));
     startInstance();
-    respondToPage(LATER, "{'orderIds':['%s'],'next':'%s'}".formatted(corrected, LATER));
+    respondAfter(SECOND, list("'orderIds':['%s'],".formatted(corrected), SECOND));
 
     assertKnowsBoth(startInstance());
   }
@@ -340,39 +341,44 @@ class CorrectedOrdersIT {
     CorrectedOrders running = startInstance();
     UUID old = UUID.randomUUID();
     respond(list(""));
-    respondToPage(EARLIER, "{'erasedOrderIds':['%s'],'next':'%s'}".formatted(old, LATER));
+    respondAfter(FIRST, list("'erasedOrderIds':['%s'],".formatted(old), SECOND));
 
     restoreNotifications();
-    setCursor(EARLIER);
+    setCursor(FIRST);
     running.refresh();
 
     assertThat(running.isErased(old, null, null)).isTrue();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"next_since = '2026-01-01Z'", "next_cursor = gen_random_uuid()"})
-  void pageDoesNotMoveACursorThatAFailoverHasMovedBack(String failover) {
+  @Test
+  void pageDoesNotMoveACursorThatAFailoverHasMovedBack() {
     var table = new CorrectedOrderTable(jdbc);
     CorrectedOrderTable.State beforeRequest = table.state();
-    run("update corrected_order_state set " + failover);
-    CorrectedOrderTable.State movedBack = table.state();
+    setCursor(SECOND);
 
-    String page = "{\"next\":\"%s\",\"nextCursor\":\"%s\"}".formatted(Instant.now(), FIRST);
+    String page = "{\"nextCursor\":\"%s\"}".formatted(FIRST);
     table.addPage(beforeRequest, JsonMapper.shared().readValue(page, ListPage.class), List.of());
 
-    assertThat(table.state().nextSince()).isEqualTo(movedBack.nextSince());
-    assertThat(table.state().nextCursor()).isEqualTo(movedBack.nextCursor());
+    assertThat(storedCursor()).isEqualTo(SECOND);
+  }
+
+  @Test
+  void responseWithoutACursorIsNotAnEmptyList() {
+    restoreNotifications();
+    respond(okJson("{}"));
+
+    assertThatThrownBy(startInstance()::requireCurrent).hasMessageContaining("unexpected content");
   }
 
   @Test
   void pageThatCannotBeStoredWholeLeavesNothing() {
-    setCursor(EARLIER);
+    setCursor(FIRST);
     respond(list("'erasedOrderIds':['%s'],'erasedFormerAddresses':[{}],".formatted(erased)));
 
     assertThatThrownBy(CorrectedOrdersIT::startInstance).isInstanceOf(DataAccessException.class);
 
     assertThat(store.texts("select order_id from corrected_order")).isEmpty();
-    assertThat(new CorrectedOrderTable(jdbc).state().nextSince()).isEqualTo(EARLIER);
+    assertThat(storedCursor()).isEqualTo(FIRST);
   }
 
   @Test
@@ -385,57 +391,49 @@ class CorrectedOrdersIT {
     assertThat(store.texts("select revision from corrected_order_state")).isEqualTo(revision);
   }
 
-  @ParameterizedTest
-  @CsvSource({"1970-01-01T00:00:00Z, 0", "2026-01-01T00:00:00Z, 1"})
-  void upgradeOfOrderServiceRepeatsTheListOnlyIfItWasEverRestored(Instant restoredAt, int repeats) {
-    run("update corrected_order_state set orders_restored_at = null");
-    respond(list("'restoredAt':'%s',".formatted(restoredAt)));
-    ORDER_SERVICE.resetRequests();
-
-    startInstance();
-    assertThat(startInstance().refreshIfStale()).isTrue();
-
-    assertThat(ORDER_SERVICE.getAllServeEvents())
-        .isNotEmpty()
-        .filteredOn(it -> it.getRequest().getUrl().contains("since=1970"))
-        .hasSize(repeats);
-  }
-
   @Test
-  void emailsWaitForTheWholeListAfterARestoreOfOrders() {
-    run("update corrected_order_state set orders_restored_at = 'epoch'");
-    String restored = "'restoredAt':'%s',".formatted(Instant.now().truncatedTo(MICROS));
-    respond(list(restored));
-    respondToPage(Instant.EPOCH, "{%s'more':true,'next':'%s'}".formatted(restored, EARLIER));
-    respondToPage(EARLIER, "no list");
+  void emailsWaitOnceForTheWholeListAfterARestoreOfOrdersThatKeptTheCursor() {
+    respond(list("'restoredAt':'%s',".formatted(Instant.EPOCH), SECOND));
+    startInstance();
+    String restored = "'restoredAt':'%s',".formatted(EARLIER);
+    respond(list(restored, SECOND));
+    respondAfter(BEGINNING, list(restored + "'more':true,", FIRST));
+    respondAfter(FIRST, serviceUnavailable());
     CorrectedOrders instance = startInstance();
     assertThat(instance.refreshIfStale()).isFalse();
 
-    respondToPage(
-        EARLIER,
-        "{%s'orderIds':['%s'],'erasedOrderIds':['%s'],'next':'%s'}"
-            .formatted(restored, corrected, erased, LATER));
+    String both = "'orderIds':['%s'],'erasedOrderIds':['%s'],".formatted(corrected, erased);
+    respondAfter(FIRST, list(restored + both, SECOND));
+    respondAfter(BEGINNING, serviceUnavailable());
     instance.refresh();
 
     assertKnowsBoth(instance);
-    assertThat(new CorrectedOrderTable(jdbc).state().nextSince()).isEqualTo(LATER);
+    assertKnowsBoth(startInstance());
+  }
+
+  @Test
+  void restoreOfOrdersIsNoticedAlthoughTheListIsEmpty() {
+    respond(list("'restoredAt':'%s',".formatted(Instant.EPOCH)));
+    startInstance();
+    respond(list("'restoredAt':'%s','recovering':true,".formatted(EARLIER)));
+    startInstance();
+    respond(serviceUnavailable());
+
+    assertThat(startInstance().refreshIfStale()).isFalse();
   }
 
   @Test
   void newInstanceContinuesAfterTheLastChangeEvenIfThatAddedNothing() {
     startInstance();
-    respond(list("'orderIds':['%s'],'nextCursor':'%s',".formatted(corrected, FIRST)));
-    startInstance();
-    respond(list("")); // as order-service 0.10.0 does
-    setCursor(EARLIER);
+    respond(list("'orderIds':['%s'],".formatted(corrected), FIRST));
     startInstance();
 
-    assertThat(new CorrectedOrderTable(jdbc).state().nextCursor()).isEqualTo(FIRST);
+    assertThat(storedCursor()).isEqualTo(FIRST);
   }
 
   @Test
   void emailsWaitForTheWholeListIfOrderServiceDoesNotKnowTheCursor() {
-    store.run("update corrected_order_state set next_cursor = ?", SECOND);
+    setCursor(SECOND);
     respondAfter(SECOND, list("'unknownCursor':true,"));
     respondAfter(BEGINNING, serviceUnavailable());
     CorrectedOrders instance = startInstance();
@@ -443,9 +441,9 @@ class CorrectedOrdersIT {
 
     respondAfter(
         BEGINNING,
-        list("'orderIds':['%s'],'more':true,'nextCursor':'%s',".formatted(corrected, FIRST)));
+        list("'orderIds':['%s'],'more':true,".formatted(corrected), FIRST));
     respondAfter(
-        FIRST, list("'erasedOrderIds':['%s'],'nextCursor':'%s',".formatted(erased, FIRST)));
+        FIRST, list("'erasedOrderIds':['%s'],".formatted(erased), FIRST));
     instance.refresh();
 
     assertKnowsBoth(instance);
@@ -453,8 +451,8 @@ class CorrectedOrdersIT {
 
   @Test
   void emailsWaitWhileMorePagesFollowButNotWhileOrderServiceIsUnavailable() {
-    respondAfter(BEGINNING, list("'more':true,'nextCursor':'%s',".formatted(FIRST)));
-    respondAfter(FIRST, list("'more':true,'nextCursor':'%s',".formatted(FIRST))); // without an end
+    respondAfter(BEGINNING, list("'more':true,", FIRST));
+    respondAfter(FIRST, list("'more':true,", FIRST)); // without an end
 
     assertThatThrownBy(newInstance()::requireCurrent)
         .isInstanceOf(OrderLookupFailed.MorePages.class);
@@ -466,9 +464,9 @@ class CorrectedOrdersIT {
   void callerThatReceivesAPageRequestsTheNextOne() {
     respondAfter(
         BEGINNING,
-        list("'orderIds':['%s'],'more':true,'nextCursor':'%s',".formatted(corrected, FIRST)));
+        list("'orderIds':['%s'],'more':true,".formatted(corrected), FIRST));
     respondAfter(
-        FIRST, list("'erasedOrderIds':['%s'],'nextCursor':'%s',".formatted(erased, SECOND)));
+        FIRST, list("'erasedOrderIds':['%s'],".formatted(erased), SECOND));
 
     await() // on a busy machine, the first page can use up the caller's time
         .until(
@@ -477,7 +475,7 @@ class CorrectedOrdersIT {
               return newInstance().refreshIfStale();
             });
 
-    assertThat(new CorrectedOrderTable(jdbc).state().nextCursor()).isEqualTo(SECOND);
+    assertThat(storedCursor()).isEqualTo(SECOND);
   }
 
   @Test
@@ -521,13 +519,12 @@ class CorrectedOrdersIT {
         .formatted(digest, confirmedAt);
   }
 
-  private static boolean isPast(CorrectedOrders instance, Instant cursor) {
-    instance.refresh();
-    return new CorrectedOrderTable(jdbc).state().nextSince().isAfter(cursor);
+  private static UUID storedCursor() {
+    return new CorrectedOrderTable(jdbc).state().nextCursor();
   }
 
-  private static void setCursor(Instant since) {
-    store.run("update corrected_order_state set next_since = ?::timestamptz", since.toString());
+  private static void setCursor(UUID cursor) {
+    store.run("update corrected_order_state set next_cursor = ?", cursor);
   }
 
   private void assertKnowsBoth(CorrectedOrders instance) {
@@ -561,7 +558,11 @@ class CorrectedOrdersIT {
   }
 
   private static ResponseDefinitionBuilder list(String fields) {
-    return okJson(("{" + fields + "'next':'" + Instant.now() + "'}").replace('\'', '"'));
+    return list(fields, BEGINNING);
+  }
+
+  private static ResponseDefinitionBuilder list(String fields, UUID nextCursor) {
+    return okJson(("{" + fields + "'nextCursor':'" + nextCursor + "'}").replace('\'', '"'));
   }
 
   private static void respond(ResponseDefinitionBuilder response) {
@@ -570,15 +571,7 @@ class CorrectedOrdersIT {
 
   private static void respondAfter(UUID cursor, ResponseDefinitionBuilder response) {
     ORDER_SERVICE.stubFor(
-        get(anyUrl()).withQueryParam("cursor", equalTo(cursor.toString())).willReturn(response));
-  }
-
-  private static void respondToPage(Instant since, String json) {
-    ORDER_SERVICE.stubFor(
-        get(anyUrl())
-            .withQueryParam("since", equalTo(since.toString()))
-            .withQueryParam("limit", equalTo("500"))
-            .willReturn(okJson(json.replace('\'', '"'))));
+        get(anyUrl()).withQueryParam("cursor", equalTo(cursor.toString())).withQueryParam("limit", equalTo("500")).willReturn(response));
   }
 
   private static void run(String sql) {

@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -38,7 +39,7 @@ class CorrectedOrderController {
               description =
                   "The events of those orders before the erasure, and of those emails without an order")
           List<UUID> erasedEventIds,
-      @Schema(description = "The `since` of the next request") Instant next,
+      @Schema(description = "The current time. notification-service 0.11.0 requires it; continue with `nextCursor`") Instant next,
       @Schema(description = "Whether `limit` ended the list early") boolean more,
       @Schema(description = "The current state of the listed orders' addresses")
           List<AddressState> addresses,
@@ -54,10 +55,9 @@ class CorrectedOrderController {
           boolean recovering,
       @Schema(
               description =
-                  "The latest restore of the database, or 1970. If it changes, read the list again without `since`")
+                  "The latest restore of the database, or 1970. If it changes, read the list again from its beginning")
           Instant restoredAt,
-      @Schema(description = "The `cursor` of the next request, if this one had a `cursor`")
-          @Nullable UUID nextCursor,
+      @Schema(description = "The `cursor` of the next request") UUID nextCursor,
       @Schema(
               description =
                   "Whether a restore or failover has lost the change of `cursor`. The list then starts at its beginning")
@@ -65,10 +65,12 @@ class CorrectedOrderController {
 
   private final AddressChanges changes;
   private final RecoveryState recovery;
+  private final Clock clock;
 
-  CorrectedOrderController(AddressChanges changes, RecoveryState recovery) {
+  CorrectedOrderController(AddressChanges changes, RecoveryState recovery, Clock clock) {
     this.recovery = recovery;
     this.changes = changes;
+    this.clock = clock;
   }
 
   @Operation(
@@ -79,26 +81,30 @@ class CorrectedOrderController {
   CorrectedOrders listCorrectedOrders(
       @Parameter(
               description =
-                  "The previous `nextCursor`, or the nil UUID for the beginning. Unlike `since`, it misses no change.")
+                  "The previous `nextCursor`. Without it, or with the nil UUID, the list starts at its beginning.")
           @RequestParam(required = false)
           @Nullable UUID cursor,
-      @RequestParam(required = false) @Nullable Instant since,
+      @Parameter(deprecated = true, description = "Ignored with `cursor`, and rejected without it.") @RequestParam(required = false) @Nullable Instant since,
       @Parameter(
               description =
-                  "Ends the list after about this many changes. Without `cursor`, those of the last two minutes are not split.")
+                  "Ends the list after this many changes.")
           @RequestParam(required = false)
           @Nullable Integer limit) {
     if (limit != null && limit < 1) {
       throw new InvalidRequest(List.of(new InvalidField("limit", "must be at least 1")));
     }
+    if (since != null && cursor == null) {
+      throw new InvalidRequest(
+          List.of(new InvalidField("since", "is not supported; pass the previous nextCursor as cursor")));
+    }
     boolean recovering = recovery.lacksChanges(); // first, so that the page has what was repeated
-    AddressChanges.Page page = changes.page(cursor, since, limit);
+    AddressChanges.Page page = changes.page(cursor, limit);
     return new CorrectedOrders(
         page.orderIds(),
         page.eventIds(),
         page.erasedOrderIds(),
         page.erasedEventIds(),
-        page.next(),
+        clock.instant(),
         page.more(),
         changes.statesOf(
             Stream.concat(page.orderIds().stream(), page.erasedOrderIds().stream()).toList()),

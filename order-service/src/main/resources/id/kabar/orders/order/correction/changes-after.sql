@@ -1,4 +1,4 @@
--- The changes after a token, or from the beginning if the log lacks it. The columns are those of changes-since.sql.
+-- The changes after a token, or from the beginning if the log lacks it.
 with start as (
   select position, token from address_change where token = :cursor
 ), page as (
@@ -18,11 +18,8 @@ select array(select order_id from corrected),
        array(select unnest(order_event_ids(order_id)) from corrected),
        array(select order_id from erased),
        array(select unnest(event_ids) from erased),
-       -- Only the last page completes the list up to a time, from which 0.10.0 can continue.
-       case when more then :since else least(:now, now()) - :overlap * interval '1 second' end,
-       more,
+       coalesce((select max(position) from address_change) > (select max(position) from page), false),
        array(select order_number from rejected_report
              where id = any(array(select report_id from page where report_id is not null)) and order_number is not null),
        coalesce((select token from page order by position desc limit 1), (select token from start), :beginning),
        :cursor <> :beginning and not exists (table start)
-from (select coalesce((select max(position) from address_change) > (select max(position) from page), false) as more) rest

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
@@ -57,7 +60,7 @@ class AddressChangesIT {
     shop.sql().execute(ERASE_LONG_AGO.formatted(erased));
     correct("right@example.com");
 
-    Response first = after(cursor + "&limit=1&since=2002-01-01T00:00:00Z");
+    Response first = after(cursor + "&limit=1");
     Response second = after(first.text("nextCursor") + "&limit=1");
     Response last = after(second.text("nextCursor") + "&limit=1");
     Response idle = after(last.text("nextCursor"));
@@ -71,8 +74,36 @@ class AddressChangesIT {
     assertThat(last.json().get("addresses")).hasSize(1);
     assertThat(listed(idle, "orderIds")).isEmpty();
     assertThat(idle.text("nextCursor")).isEqualTo(last.text("nextCursor"));
-    assertThat(first.text("next")).as("a part of the list").startsWith("2002-01-01T00:00:00");
-    assertThat(Instant.parse(last.text("next"))).isAfter(Instant.now().minus(Duration.ofHours(1)));
+  }
+
+  @Test
+  void startsAtTheBeginningWithoutACursor() {
+    Response all = shop.get("/corrected-orders");
+
+    assertThat(listed(all, "erasedOrderIds"))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(listed(after(BEGINNING), "erasedOrderIds"));
+    assertThat(all.text("nextCursor")).isEqualTo(cursor);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"since=2002-01-01T00:00:00Z, since", "limit=0, limit"})
+  void rejectsATimeWithoutACursorAndAnEmptyPage(String query, String field) {
+    assertThat(shop.get("/corrected-orders?" + query).fieldsAtFault()).containsExactly(field);
+  }
+
+  /** It sends 1970 at first and after a restore, and otherwise the previous {@code next}. */
+  @ParameterizedTest
+  @ValueSource(strings = {"1970-01-01T00:00:00Z", "2100-01-01T00:00:00.123456Z"})
+  void previousReleaseSendsATimeWithItsCursorAndGetsTheNextOne(String since) {
+    correct("right@example.com");
+
+    for (String start : List.of(BEGINNING, cursor)) {
+      Response page = after(start + "&since=" + since + "&limit=100000");
+
+      assertThat(listed(page, "orderIds")).contains(order);
+      assertThat(Instant.parse(page.text("next"))).isAfter(Instant.now().minus(Duration.ofHours(1)));
+    }
   }
 
   @Test

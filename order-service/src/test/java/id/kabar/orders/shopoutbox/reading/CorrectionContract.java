@@ -145,11 +145,11 @@ interface CorrectionContract extends ShopOutboxSteps {
     insert("correction", "A", correctionTo("ani"));
     shop().execute("update kabar_outbox set created_at = '2026-01-01 00:00:00'");
     drain();
-    String since = api().get("/corrected-orders").text("next");
+    String cursor = api().get("/corrected-orders").text("nextCursor");
 
     String order = api().post("/payments", json("A", PAID)).text("id");
 
-    assertThat(api().get("/corrected-orders?since=" + since).json().get("orderIds").toString())
+    assertThat(api().get("/corrected-orders?cursor=" + cursor).json().get("orderIds").toString())
         .contains(order);
   }
 
