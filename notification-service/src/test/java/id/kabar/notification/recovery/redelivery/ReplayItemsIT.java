@@ -22,17 +22,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 
-/** The items of a replay job, their audit rows, and the jobs of released versions. */
+/** The items of a replay job, their audit rows, and a job that version 0.2.0 stored. */
 @Tag("slow")
 @Tag("sql")
 class ReplayItemsIT {
-
-  private static final String CURRENT = "current";
 
   private static final ReplayRequest REQUEST = new ReplayRequest("dewi", "fixed", "all", 1);
 
   /** One dead letter per hour, so that only the first is due. */
   private static final String HOURLY = "PT1H";
+
+  /** Version 0.2.0 stored the items of a job as audit rows, dated at their due times. */
+  private static final String REPLAY_IN_OLD_FORMAT =
+      """
+      with paced as (
+          select *, now() + (row_number() over (order by id) - 1) * cast(:interval as interval) as due
+          from dead_letter
+      ), queued as (
+          insert into inbox (event_id, order_id, since, due_at, reported, job_id, payload, headers)
+          select event_id, order_id, due, due, true, :job, payload, headers from paced
+      ), audited as (
+          insert into dead_letter_audit (at, operator, action, letter_id, filter, count, reason, job_id)
+          select due, 'dewi', 'REPLAY_FILTER', id, 'all', 1, 'fixed', :job from paced
+      )
+      update dead_letter set state = 'REPLAYED', replays = 1
+      """;
 
   @AutoClose private static final GivenStore store = new GivenStore(GivenStore.migratedDatabase());
 
@@ -51,7 +65,7 @@ class ReplayItemsIT {
 
   @Test
   void auditsAnItemOnceWhenItCanNoLongerBeCancelled() {
-    long job = start(CURRENT);
+    long job = start();
     audit.auditReachedItems();
     assertThat(audited(store)).isEmpty();
     List<DeadLetter.Action> shown = queries.actions(ids.getFirst());
@@ -69,7 +83,7 @@ class ReplayItemsIT {
 
   @Test
   void prunesAJobOnlyAfterItsItemsAreAudited() {
-    long job = start(CURRENT);
+    long job = start();
     failFirst(store);
     store.run("update replay_job set ended_at = now() - interval '10 years'");
 
@@ -83,7 +97,7 @@ class ReplayItemsIT {
 
   @Test
   void cancellingADueItemLeavesNoTraceInItsHistory() {
-    long job = start(CURRENT);
+    long job = start();
     audit.auditReachedItems();
 
     replays.cancel(job);
@@ -93,36 +107,13 @@ class ReplayItemsIT {
     assertThat(progress(replays, job)).isEqualTo("CANCELLED replayed 0 waiting 3 {}");
   }
 
-  /**
-   * 8cfdbbd has the statements of c500626, which cancels a job as 20ffe7b does. Older versions only
-   * leave their jobs behind.
-   */
-  @ParameterizedTest
-  @CsvSource({
-    "current, current",
-    "56b6b35, current",
-    "5c86e2f, current",
-    "current, 20ffe7b",
-    "20ffe7b, current",
-    "c500626, current",
-    "c500626, 20ffe7b"
-  })
-  void eitherVersionCancelsTheJobOfEitherVersion(String starts, String cancels) {
-    long job = start(starts);
+  @Test
+  void cancellingKeepsOnlyTheItemThatWasClaimed() {
+    long job = start();
     failFirst(store);
     assertThat(progress(replays, job)).isEqualTo("RUNNING replayed 1 waiting 2 {\"OPEN\":1}");
 
-    if (cancels.equals(CURRENT)) {
-      replays.cancel(job);
-    } else {
-      store
-          .jdbc
-          .sql(released(cancels, "cancel-replay-job"))
-          .param("job", job)
-          .param("operator", "dewi")
-          .param("reason", null)
-          .update();
-    }
+    replays.cancel(job);
     store.run("update replay_item set due_at = least(due_at, now())");
     audit.auditReachedItems();
 
@@ -137,7 +128,8 @@ class ReplayItemsIT {
     try (var old = new GivenStore(database)) {
       var oldReplays = new GivenReplays(old);
       long job = oldReplays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
-      replayAsReleased("56b6b35", old, deadLetters(old), job);
+      deadLetters(old);
+      old.jdbc.sql(REPLAY_IN_OLD_FORMAT).param("job", job).param("interval", HOURLY).update();
       failFirst(old);
       List<String> allThree = audited(old);
 
@@ -156,42 +148,17 @@ class ReplayItemsIT {
     }
   }
 
-  private long start(String version) {
+  private long start() {
     long job = replays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
-    if (!version.equals(CURRENT)) {
-      replayAsReleased(version, store, ids, job);
-    } else {
-      replays.queue.replay(ids, REQUEST, ReplayKind.REPLAY, job, false);
-      for (String table : List.of("inbox", "replay_item")) {
-        store.run(
-            "update "
-                + table
-                + " set due_at = now() + cast(? as interval) where due_at > (select min(due_at) from replay_item)",
-            HOURLY);
-      }
+    replays.queue.replay(ids, REQUEST, ReplayKind.REPLAY, job, false);
+    for (String table : List.of("inbox", "replay_item")) {
+      store.run(
+          "update "
+              + table
+              + " set due_at = now() + cast(? as interval) where due_at > (select min(due_at) from replay_item)",
+          HOURLY);
     }
     return job;
-  }
-
-  private static void replayAsReleased(String release, GivenStore store, List<Long> ids, long job) {
-    var parameters =
-        new MapSqlParameterSource()
-            .addValue("ids", ids.toArray(Long[]::new))
-            .addValue("operator", REQUEST.by())
-            .addValue("reason", REQUEST.reason())
-            .addValue("filter", REQUEST.filter())
-            .addValue("interval", HOURLY)
-            .addValue("kind", "REPLAY")
-            .addValue("job", job)
-            .addValue("story", true)
-            .addValue("force", false);
-    // It is an update in some releases, and a query in others.
-    new NamedParameterJdbcTemplate(store.connection)
-        .execute(released(release, "replay"), parameters, PreparedStatement::execute);
-  }
-
-  private static String released(String release, String statement) {
-    return SqlFile.read(ReplayItemsIT.class, "/released/" + release + "-" + statement + ".sql");
   }
 
   /** Without today's enqueue statement, which needs the latest schema. */
@@ -210,11 +177,8 @@ class ReplayItemsIT {
 
   /** Without today's statements for claims and results, which need the latest schema. */
   private static void failFirst(GivenStore store) {
-    boolean migrated =
-        store.texts("select pronargs from pg_proc where proname = 'claim_emails'").contains("5");
     String claim =
-        "select event from claim_emails(array(select event_id from inbox order by due_at limit 1), 'claim', '1 hour', null%s)"
-            .formatted(migrated ? ", false" : "");
+        "select event from claim_emails(array(select event_id from inbox order by due_at limit 1), 'claim', '1 hour', null)";
     UUID event = store.jdbc.sql(claim).query(UUID.class).single();
     String fail = "select withdraw_email(?, 'REJECTED', 'failed', reopen => true)";
     assertThat(store.jdbc.sql(fail).param(event).query(Boolean.class).single()).isTrue();

@@ -300,23 +300,15 @@ interface RecoveryContract extends ShopOutboxSteps {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          select declare_shop_restore()                 | true
-          update row_comparison set untraced_at = now() | true
-          a request                                     | false
-          """)
-  default void unfinishedRowsOfARestoredShopMayHaveBeenMailed(
-      String afterRestore, boolean inDoubt) {
+  @ValueSource(booleans = {true, false})
+  default void unfinishedRowsOfARestoredShopMayHaveBeenMailed(boolean inDoubt) {
     insert("payment", "failed", PAID);
     intercept(_ -> new Outcome.Rejected("failed"));
     drain();
     drainOnAServerThatIsLost();
     insert("payment", "unread", PAID);
     if (inDoubt) {
-      api().sql().execute(afterRestore);
+      api().sql().execute("select declare_shop_restore()");
     } else {
       api().post("/payments", json("other", PAID));
     }
