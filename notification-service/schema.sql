@@ -14,8 +14,8 @@
 -- Independently, reconciliation reads the event from order-service's feed, and tracks it in expected_event. There,
 -- count_inserted, count_updated_from, count_updated_to and count_deleted (count_expected_events) keep the hourly
 -- counts.
--- The claim and the mark "may be sent" ordinarily fire nothing: on processed_event, complete_untyped_ledger_row fires
--- only for a row without a type, and want_outcomes only for an email that may have been sent without an attempt.
+-- The claim and the mark "may be sent" ordinarily fire nothing: on processed_event, want_outcomes fires only for an
+-- email that may have been sent without an attempt.
 -- If the email fails permanently, it moves to dead_letter. There, place_dead_letter stores its place in the list of
 -- emails, queue_erasure (queue_erasure_of_dead_letter) checks whether its customer is erased, and settle_by_outcome
 -- checks again. A bounce or a discard also fires note_finished_email.
@@ -225,8 +225,6 @@ CREATE INDEX processed_event_of_message ON processed_event (provider_message_id)
 CREATE INDEX processed_event_of_order ON processed_event (order_id);
 CREATE INDEX processed_event_sent_by_age ON processed_event (sent_at) WHERE (state = 'SENT');
 CREATE INDEX processed_event_unsent_by_age ON processed_event (last_failed_at) WHERE (state = 'UNSENT');
-CREATE TRIGGER complete_untyped_ledger_row BEFORE INSERT ON processed_event FOR EACH ROW
-    WHEN (((new.type IS NULL) AND (new.state <> 'SENT'))) EXECUTE FUNCTION complete_untyped_ledger_row();
 CREATE TRIGGER note_finished_email AFTER UPDATE OF state ON processed_event FOR EACH ROW
     WHEN (((new.state = ANY (ARRAY['SENT', 'ERASED'])) AND (new.state <> old.state)))
     EXECUTE FUNCTION note_finished_email();
@@ -259,26 +257,20 @@ begin
             where event_id = event);
 end $$;
 
--- Trigger on processed_event, for a new unsent row without a type, as version 0.1.0 writes it. Takes the type and the
--- sequence from the inbox. It skips such a claim of any email other than a customer's receipt, which is all that 0.1.0
--- can send.
-create function complete_untyped_ledger_row() returns trigger
-language plpgsql set enable_seqscan = off as $$
+-- Claims emails whose inbox rows the caller has locked, and postpones them in the inbox until the claim expires.
+-- Returns those that it claimed, each with its earlier unknown outcomes and the form of its sender, which a repeat
+-- must keep. Unless sending_through is null, it also marks them as "may be sent" through that provider.
+create function claim_emails(events uuid[], claim text, lifetime interval, sending_through text)
+    returns table (event uuid, unknown_since timestamptz, unknown_provider text, unknown_attempts bigint, sender_form text)
+    language plpgsql as $$
 begin
-    select type, sequence, follows, copy_of
-    into new.type, new.sequence, new.follows, new.copy_of
-    from inbox
-    where event_id = new.event_id;
-    if new.state = 'SENDING' and (new.type <> 'id.kabar.OrderPaid.v1' or new.copy_of is not null) then
-        return null;
-    end if;
-    return new;
+    return query
+    select c.event, c.unknown_since, c.unknown_provider, c.unknown_attempts, c.sender_form
+    from claim_emails(events, claim, lifetime, sending_through, false) c;
 end $$;
 
--- Claims emails whose inbox rows the caller has locked, and postpones them in the inbox until the claim expires.
--- Returns those that it claimed, each with its earlier unknown outcomes and the form of its request, which a repeat
--- must keep. With sending_through, a provider's name, the claim also sets the mark "may be sent". older_version records
--- that the caller derives a message's missing body as version 0.5.0 did; claim.sql passes false.
+-- The body of the function above. Version 0.11.0 calls it directly, passes false as older_version, and is the only
+-- reader of former_bodies, which marks an unknown outcome that version 0.5.0 left.
 create function claim_emails(events uuid[], claim text, lifetime interval, sending_through text, older_version boolean)
     returns table (event uuid, unknown_since timestamptz, unknown_provider text, unknown_attempts bigint,
                    sender_form text, former_bodies boolean)
@@ -541,7 +533,6 @@ CREATE TABLE provider (
     manual_since timestamptz DEFAULT now() NOT NULL,
     manual_by text,
     manual_reason text,
-    trusted_at timestamptz,
     shut_until timestamptz,
     outage_since timestamptz,
     refusal text,
@@ -555,15 +546,19 @@ CREATE TABLE provider (
 );
 ALTER TABLE provider ADD CONSTRAINT provider_pkey PRIMARY KEY (only_row);
 
+-- Whether an automatic pause with this end is in effect; null without an end. No pause lasts longer than the five
+-- minutes of Pauses.MAX, so a much later end was written before the clock was set back.
+create function pause_is_running(ends_at timestamptz, at timestamptz default now()) returns boolean language sql stable
+return ends_at between at and at + interval '6 minutes';
+
 -- Which claims the sending state permits: ordinary ones (active), one that tests whether the provider has recovered
--- (probe), and those for the fallback provider. No automatic pause lasts six minutes, so a later end was written before
--- the clock was set back.
+-- (probe), and those for the fallback provider.
 create view provider_permission as
 select manual = 'FORCED' or (manual = 'AUTOMATIC' and not throttled and shut_until is null) as active,
-       manual = 'AUTOMATIC' and not throttled and shut_until not between now() and now() + interval '6 minutes' as probe,
+       manual = 'AUTOMATIC' and not throttled and not pause_is_running(shut_until) as probe,
        manual <> 'PAUSED' as fallback
 from provider,
-     lateral (select coalesce(throttled_until between now() and now() + interval '6 minutes', false) as throttled) pause;
+     lateral (select coalesce(pause_is_running(throttled_until), false) as throttled) pause;
 
 -- The operators' changes of the sending state.
 CREATE TABLE provider_audit (
@@ -576,15 +571,6 @@ CREATE TABLE provider_audit (
 ALTER TABLE provider_audit ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY;
 ALTER TABLE provider_audit ADD CONSTRAINT provider_audit_pkey PRIMARY KEY (id);
 CREATE INDEX provider_audit_with_address ON provider_audit (id) WHERE may_contain_address(reason);
-
--- Unused. Instances of an early version recorded here that they considered the provider unavailable.
-CREATE TABLE provider_report (
-    instance text NOT NULL,
-    trust text NOT NULL,
-    at timestamptz NOT NULL,
-    CONSTRAINT provider_report_trust CHECK ((trust = ANY (ARRAY['PROBE', 'SPARED'])))
-);
-ALTER TABLE provider_report ADD CONSTRAINT provider_report_pkey PRIMARY KEY (instance);
 
 
 -- === Repeats =========================================================================================================
@@ -1058,8 +1044,6 @@ ALTER TABLE dead_letter_audit ADD CONSTRAINT dead_letter_audit_pkey PRIMARY KEY 
 CREATE INDEX dead_letter_audit_by_job ON dead_letter_audit (job_id) WHERE (job_id IS NOT NULL);
 CREATE INDEX dead_letter_audit_by_letter ON dead_letter_audit (letter_id) WHERE (letter_id IS NOT NULL);
 CREATE INDEX dead_letter_audit_with_address ON dead_letter_audit (id) WHERE may_contain_address(reason);
-CREATE TRIGGER add_items_of_older_version AFTER INSERT ON dead_letter_audit REFERENCING NEW TABLE AS added
-    FOR EACH STATEMENT EXECUTE FUNCTION add_items_of_older_version();
 
 -- The history of each dead letter: its audit entries, and the due replays that have none yet.
 create view dead_letter_action as
@@ -1098,8 +1082,6 @@ ALTER TABLE replay_job ADD CONSTRAINT replay_job_pkey PRIMARY KEY (id);
 CREATE INDEX replay_job_by_due_time ON replay_job (due_at) WHERE (state = 'RUNNING');
 CREATE INDEX replay_job_ended_by_age ON replay_job (ended_at) WHERE (ended_at IS NOT NULL);
 CREATE UNIQUE INDEX replay_job_one_redrive ON replay_job (kind) WHERE ((kind = 'REDRIVE') AND (state = 'RUNNING'));
-CREATE TRIGGER cancel_job_of_either_version AFTER UPDATE OF state ON replay_job FOR EACH ROW
-    WHEN ((new.state = 'CANCELLED')) EXECUTE FUNCTION cancel_job_of_either_version();
 
 -- The dead letters of a replay job. An item is WAITING until it has its audit entry, and then REPLAYED.
 CREATE TABLE replay_item (
@@ -1140,34 +1122,6 @@ select j.*,
               where id in (select letter_id from replay_item where job_id = j.id and due_at <= now())
               group by state) counts) as today
 from replay_job j;
-
--- Trigger on dead_letter_audit. Version 0.2.0 stored a replay job's items only as audit entries, from which this
--- creates the rows of replay_item. It does nothing for a job that has items, as later versions write them.
-create function add_items_of_older_version() returns trigger language plpgsql as $$
-begin
-    insert into replay_item (job_id, position, letter_id, due_at, state)
-    select a.job_id, row_number() over (partition by a.job_id order by a.at, a.id), a.letter_id, a.at, 'REPLAYED'
-    from added a
-    join replay_job j on j.id = a.job_id
-    join dead_letter d on d.id = a.letter_id
-    where not exists (select from replay_item where job_id = a.job_id);
-    return null;
-end $$;
-
--- Trigger on replay_job, when a job is cancelled. Deletes the items and audit entries of the dead letters that the
--- cancellation has reopened. Only a job that version 0.2.0 started or cancelled needs it; cancel-replay-job.sql deletes
--- the items itself.
-create function cancel_job_of_either_version() returns trigger language plpgsql as $$
-declare
-    -- The statement that cancelled the job has written the same transaction id into the dead letters that it reopened.
-    reopened bigint[] := array(
-        select id from dead_letter
-        where state = 'OPEN' and xmin = (select xmin from replay_job where id = new.id));
-begin
-    delete from replay_item where job_id = new.id and letter_id = any(reopened);
-    delete from dead_letter_audit where job_id = new.id and letter_id = any(reopened);
-    return null;
-end $$;
 
 -- The requests to send an email again that became a replay. They make the request idempotent and count toward the
 -- limits on resends.
@@ -1305,7 +1259,8 @@ CREATE TRIGGER queue_erasure AFTER INSERT OR UPDATE ON corrected_order FOR EACH 
     EXECUTE FUNCTION queue_new_erasure();
 
 -- One row: the revision of corrected_order, its cursor into order-service's list, and the database server on which it
--- was last complete.
+-- was last complete. orders_restored_at is the restore of orders that the cursor follows. Only version 0.11.0 uses
+-- next_since.
 CREATE TABLE corrected_order_state (
     only_row boolean DEFAULT true NOT NULL,
     revision bigint DEFAULT 0 NOT NULL,
@@ -1753,14 +1708,19 @@ begin
     return null;
 end $$;
 
+-- Since when emails wait for the outcomes in the shop's outbox, or null if they do not. An unreadable outbox delays
+-- them for at most an hour.
+create function outcomes_awaited_since() returns timestamptz language sql stable
+return (select wanted_at from outcome_recovery where wanted_at > now() - interval '1 hour');
+
 -- Whether claim.sql must postpone an email with an unknown outcome until the outcomes in the shop's outbox have been
 -- read.
 create function waits_for_restored_outcome(unknown_since timestamptz, unknown_provider text, key_windows json) returns boolean
 language plpgsql stable as $$
 begin
-    -- After a restore, the email would be repeated under its idempotency key. It waits up to an hour for the outcome
-    -- in its row of the shop's outbox, which may say that it was discarded.
-    return unknown_since <= (select wanted_at from outcome_recovery where wanted_at > now() - interval '1 hour')
+    -- After a restore, the email would be repeated under its idempotency key. It waits for the outcome in its row of
+    -- the shop's outbox, which may say that it was discarded.
+    return unknown_since <= outcomes_awaited_since()
            and idempotency_key_is_valid(unknown_since, unknown_provider, key_windows);
 end $$;
 
@@ -1944,10 +1904,10 @@ ALTER TABLE last_backup ADD CONSTRAINT last_backup_pkey PRIMARY KEY (only_row);
 
 -- === Migrations ======================================================================================================
 
--- Locks a table exclusively for a migration, while the running instances go on using it. The first lock blocks none of
+-- Locks tables exclusively for a migration, while the running instances go on using them. The first lock blocks none of
 -- their statements, and waits long enough for PostgreSQL to cancel an autovacuum. Their statements do queue behind the
--- request for the second lock, so that request gives up early and starts again.
-CREATE PROCEDURE lock_for_migration(IN target regclass)
+-- request for the second lock, so that request gives up early, releases the tables that it has, and starts again.
+CREATE PROCEDURE lock_for_migration(VARIADIC targets regclass[])
     LANGUAGE plpgsql
     SET lock_timeout TO '2s'
     AS $$
@@ -1957,7 +1917,7 @@ begin
     foreach mode in array array['share update exclusive', 'access exclusive'] loop
         loop
             begin
-                execute format('lock table %s in %s mode', target, mode);
+                execute format('lock table %s in %s mode', array_to_string(targets, ', '), mode);
                 exit;
             exception when lock_not_available then
                 perform pg_sleep(0.2);

@@ -684,7 +684,6 @@ ALTER TABLE address_correction ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY;
 ALTER TABLE address_correction ADD CONSTRAINT address_correction_pkey PRIMARY KEY (id);
 CREATE INDEX address_correction_by_mention ON address_correction
     USING gin (name_endings(reason), name_endings(requested_by)) WITH (fastupdate=off);
-CREATE INDEX address_correction_by_time ON address_correction (corrected_at);
 CREATE INDEX address_correction_of_order ON address_correction (order_id);
 ALTER TABLE address_correction ADD CONSTRAINT address_correction_order_id_fkey FOREIGN KEY (order_id)
     REFERENCES orders(id) ON DELETE CASCADE;
@@ -699,8 +698,6 @@ CREATE TABLE address_confirmation (
     recovered_at timestamptz
 );
 ALTER TABLE address_confirmation ADD CONSTRAINT address_confirmation_pkey PRIMARY KEY (order_id);
-CREATE INDEX address_confirmation_recovered ON address_confirmation (recovered_at) WHERE (recovered_at IS NOT NULL);
-CREATE INDEX address_confirmation_time ON address_confirmation (confirmed_at);
 ALTER TABLE address_confirmation ADD CONSTRAINT address_confirmation_order_id_fkey FOREIGN KEY (order_id)
     REFERENCES orders(id) ON DELETE CASCADE;
 CREATE CONSTRAINT TRIGGER log_address_change AFTER INSERT OR UPDATE ON address_confirmation
@@ -833,7 +830,6 @@ CREATE TABLE erased_order (
     erased_at timestamptz NOT NULL
 );
 ALTER TABLE erased_order ADD CONSTRAINT erased_order_pkey PRIMARY KEY (order_id);
-CREATE INDEX erased_order_by_time ON erased_order (erased_at);
 CREATE TRIGGER attachments_erased AFTER INSERT ON erased_order FOR EACH ROW
     EXECUTE FUNCTION erase_attachments_of_order();
 CREATE TRIGGER emails_erased AFTER INSERT ON erased_order FOR EACH ROW EXECUTE FUNCTION erase_emails_of_order();
@@ -1195,9 +1191,6 @@ CREATE TABLE row_comparison (
     CONSTRAINT row_comparison_only_row_check CHECK (only_row)
 );
 ALTER TABLE row_comparison ADD CONSTRAINT row_comparison_pkey PRIMARY KEY (only_row);
-CREATE TRIGGER declare_shop_restore AFTER UPDATE OF untraced_at ON row_comparison FOR EACH ROW
-    WHEN (((current_setting('application_name') = 'psql') AND (new.untraced_at = now())))
-    EXECUTE FUNCTION declare_shop_restore_by_update();
 
 -- Identifies the running database server and its data. The value changes with every restart, failover and restore.
 create function orders_server() returns text language sql stable
@@ -1226,16 +1219,6 @@ create function declare_shop_restore() returns void language sql as $$
 		(select max(created_at) from public.orders), (select min(installed_on) from public.flyway_schema_history))) #>> '{}', 0;
 	update public.row_comparison set untraced_at = clock_timestamp();
 	update public.row_outcome set due = true, changed_at = now() where outcome = 'failed' and row_keys <> '{}';
-$$;
-
--- Trigger declare_shop_restore on row_comparison. The instructions of version 0.4.0 declare the shop's restore by
--- setting untraced_at to now() in psql. This completes such a declaration, unless a restore already awaits its
--- comparison.
-create function declare_shop_restore_by_update() returns trigger language plpgsql as $$
-begin
-	perform public.declare_shop_restore() where public.uncompared_restore() is null;
-	return null;
-end
 $$;
 
 -- The headers that show whether a lost server can have mailed a row's event, for when the event is rebuilt.
@@ -1273,3 +1256,29 @@ CREATE TABLE repeated_erasure (
     kept_ids uuid[] NOT NULL
 );
 ALTER TABLE repeated_erasure ADD CONSTRAINT repeated_erasure_pkey PRIMARY KEY (salt);
+
+
+-- === Migrations ======================================================================================================
+
+-- Locks tables exclusively for a migration, while the running instances go on using them. The first lock blocks none of
+-- their statements, and waits long enough for PostgreSQL to cancel an autovacuum. Their statements do queue behind the
+-- request for the second lock, so that request gives up early, releases the tables that it has, and starts again.
+CREATE PROCEDURE lock_for_migration(VARIADIC targets regclass[])
+    LANGUAGE plpgsql
+    SET lock_timeout TO '2s'
+    AS $$
+declare
+	mode text;
+begin
+	foreach mode in array array['share update exclusive', 'access exclusive'] loop
+		loop
+			begin
+				execute format('lock table %s in %s mode', array_to_string(targets, ', '), mode);
+				exit;
+			exception when lock_not_available then
+				perform pg_sleep(0.2);
+			end;
+		end loop;
+		set local lock_timeout = '100ms';
+	end loop;
+end $$;

@@ -85,7 +85,9 @@ public final class GivenOrders {
     server.stubFor(
         get(urlPathEqualTo("/corrected-orders"))
             .willReturn(
-                okJson("{\"orderIds\":[\"%s\"],\"nextCursor\":\"%s\"}".formatted(order, UUID.randomUUID()))));
+                okJson(
+                    "{\"orderIds\":[\"%s\"],\"nextCursor\":\"%s\"}"
+                        .formatted(order, UUID.randomUUID()))));
   }
 
   /** Returns this state of the order's address, which is also its digest. */
@@ -113,7 +115,9 @@ public final class GivenOrders {
     server.stubFor(
         get(urlPathEqualTo("/corrected-orders"))
             .willReturn(
-                okJson("{\"%s\":[%s],\"nextCursor\":\"%s\"}".formatted(field, value, UUID.randomUUID()))));
+                okJson(
+                    "{\"%s\":[%s],\"nextCursor\":\"%s\"}"
+                        .formatted(field, value, UUID.randomUUID()))));
   }
 
   /** Lists this order and event as erased, and no other. */

@@ -97,8 +97,7 @@ public class EmailComposer {
 
   /** As {@link #compose(ParsedEvent, SenderForm)}, for a preview. */
   public Optional<Email> compose(Envelope envelope) {
-    return compose(ParsedEvent.of(envelope), SenderForm.OWN)
-        .map(DerivedBodies.CONVERTER::forStaff);
+    return compose(ParsedEvent.of(envelope), SenderForm.OWN).map(DerivedBodies.CONVERTER::forStaff);
   }
 
   /**

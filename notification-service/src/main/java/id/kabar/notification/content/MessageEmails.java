@@ -132,8 +132,7 @@ class MessageEmails {
     String subject = Mailbox.literal(message.subject());
     String text = message.text();
     if (text == null) {
-      String derived =
-          DerivedBodies.textOf(requireNonNullElse(message.html(), ""));
+      String derived = DerivedBodies.textOf(requireNonNullElse(message.html(), ""));
       text = derived.isEmpty() ? subject : derived;
     }
     Map<String, String> headers = new HashMap<>(EmailRenderer.HEADERS);

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.springframework.core.annotation.Order;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.stereotype.Component;
 
 /** Shows why a listener of this instance keeps failing to poll Kafka or to store its events. */
@@ -21,15 +22,15 @@ public class ListenerFailures implements LoopHealth, Diagnostic {
 
   private final KafkaListenerEndpointRegistry listeners;
   private final PollFailures polls;
-  private final Map<String, FailureStreak> storing = new ConcurrentHashMap<>();
+  private final Map<String, FailureStreak<RuntimeException>> storing = new ConcurrentHashMap<>();
 
   ListenerFailures(KafkaListenerEndpointRegistry listeners, PollFailures polls) {
     this.listeners = listeners;
     this.polls = polls;
   }
 
-  FailureStreak storing(String listener) {
-    return storing.computeIfAbsent(listener, _ -> new FailureStreak(System::nanoTime));
+  FailureStreak<RuntimeException> storing(String listener) {
+    return storing.computeIfAbsent(listener, _ -> new FailureStreak<>(System::nanoTime));
   }
 
   /** Omits the listener of the dead letter topic, for which no email waits. */
@@ -53,9 +54,14 @@ public class ListenerFailures implements LoopHealth, Diagnostic {
         .toList();
   }
 
+  /** A container goes on running after one of its consumer threads has died. */
+  static boolean hasStopped(MessageListenerContainer listener) {
+    return !listener.isRunning() || !listener.isInExpectedState();
+  }
+
   private Optional<String> failure(String listener) {
     var container = listeners.getListenerContainer(listener);
-    if (container != null && !container.isInExpectedState()) {
+    if (container != null && hasStopped(container)) {
       return Optional.of("Listener " + listener + " has stopped. Read the log, then restart.");
     }
     return Optional.ofNullable(polls.persistent().get(listener))

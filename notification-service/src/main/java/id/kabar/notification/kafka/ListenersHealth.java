@@ -118,7 +118,7 @@ class ListenersHealth implements HealthIndicator {
     Collection<MessageListenerContainer> containers = listeners.getListenerContainers();
     List<String> stopped =
         containers.stream()
-            .filter(listener -> !listener.isRunning())
+            .filter(ListenerFailures::hasStopped)
             .map(MessageListenerContainer::getListenerId)
             .toList();
     Backlog known = waiting;

@@ -1,8 +1,9 @@
 package id.kabar.notification.kafka;
 
-import java.time.Clock;
+import id.kabar.notification.store.FailureStreak;
+import io.micrometer.core.instrument.Clock;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,22 +23,17 @@ class PollFailures {
 
   private static final Logger log = LoggerFactory.getLogger(PollFailures.class);
 
-  /** A rebalance can cause one or two failures. */
-  private static final int PERSISTENT = 3;
-
   /** Longer than the 10 seconds between two attempts to authenticate. */
   private static final Duration RECOVERED_AFTER = Duration.ofSeconds(25);
 
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
-  /** Failures of one listener that followed each other closely. */
-  private record Series(long failures, String description, Instant latest, Instant logged) {}
-
   private final Clock clock;
-  private final Map<String, Series> byListener = new HashMap<>();
+  private final Map<String, FailureStreak<String>> byListener = new HashMap<>();
+  private final Map<String, Long> loggedAt = new HashMap<>();
 
-  PollFailures(Clock clock) {
-    this.clock = clock;
+  PollFailures(MeterRegistry meters) {
+    this.clock = meters.config().clock();
   }
 
   void add(String listener, Exception failure) {
@@ -59,41 +55,26 @@ class PollFailures {
   }
 
   private synchronized void add(String listener, String description, @Nullable Exception failure) {
-    forgetRecovered();
-    Instant now = clock.instant();
-    Series before = byListener.get(listener);
-    long failures = before == null ? 1 : before.failures() + 1;
-    Instant logged = now;
-    if (before == null) {
+    FailureStreak<String> streak =
+        byListener.computeIfAbsent(
+            listener, _ -> new FailureStreak<>(clock::monotonicTime, RECOVERED_AFTER));
+    long now = clock.monotonicTime();
+    if (streak.onFailure(description)) {
       log.warn("Listener {} failed to poll Kafka; retrying: {}", listener, description, failure);
-    } else if (hasPassed(LOG_INTERVAL, before.logged())) {
-      log.error("Listener {} failed to poll Kafka {} times: {}", listener, failures, description);
-    } else {
-      logged = before.logged();
+      loggedAt.put(listener, now);
+    } else if (now - loggedAt.getOrDefault(listener, now) >= LOG_INTERVAL.toNanos()) {
+      log.error(
+          "Listener {} failed to poll Kafka {} times: {}", listener, streak.count(), description);
+      loggedAt.put(listener, now);
     }
-    byListener.put(listener, new Series(failures, description, now, logged));
   }
 
   /** Returns the cause and the fix for each listener that keeps failing. */
   synchronized Map<String, String> persistent() {
-    forgetRecovered();
     Map<String, String> failing = new TreeMap<>();
     byListener.forEach(
-        (listener, series) -> {
-          if (series.failures() >= PERSISTENT) {
-            failing.put(listener, series.description());
-          }
-        });
+        (listener, streak) -> streak.persistent().ifPresent(cause -> failing.put(listener, cause)));
     return failing;
-  }
-
-  private void forgetRecovered() {
-    byListener.values().removeIf(series -> hasPassed(RECOVERED_AFTER, series.latest()));
-  }
-
-  /** Also true if the clock was set back by that much. */
-  private boolean hasPassed(Duration duration, Instant since) {
-    return Duration.between(since, clock.instant()).abs().compareTo(duration) >= 0;
   }
 
   private static String describe(Exception failure) {

@@ -288,7 +288,8 @@ public class CorrectedOrders {
     }
     refusal = null;
     boolean otherRestore = !Objects.equals(state.ordersRestoredAt(), page.restoredAt());
-    if (Boolean.TRUE.equals(page.unknownCursor()) || (otherRestore && state.ordersRestoredAt() != null)) {
+    if (Boolean.TRUE.equals(page.unknownCursor())
+        || (otherRestore && state.ordersRestoredAt() != null)) {
       return Received.OTHER_LIST;
     }
     boolean more = Boolean.TRUE.equals(page.more());

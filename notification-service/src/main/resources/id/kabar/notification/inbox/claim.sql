@@ -61,7 +61,7 @@ with due as materialized (
 ), probe as ( -- one probe at a time across all instances
     update provider
     set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
-    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes' -- later, the clock was set back
+    where case :mode when 'PROBE' then not pause_is_running(shut_until)
                      when 'UNTRIED_PROBE' then shut_until is not null and untried_probe_at <= now()
           end
       and exists (select from inspected where status = 'READY' and (:mode = 'PROBE' or last_failed_at is null))

@@ -46,9 +46,7 @@ final class GivenKind {
     var found = new RenderWarnings();
     Email email =
         found.during(
-            () ->
-                content.email(
-                    content.kinds.read(EventTypes.REQUESTED, event.getBytes(UTF_8))));
+            () -> content.email(content.kinds.read(EventTypes.REQUESTED, event.getBytes(UTF_8))));
     warnings = found.list();
     return email;
   }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.provider.conversion.SenderForm;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;

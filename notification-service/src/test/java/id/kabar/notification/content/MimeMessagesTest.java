@@ -302,7 +302,6 @@ class MimeMessagesTest {
   }
 
   private RawEmail compose(Envelope envelope, SenderForm sender) {
-    return (RawEmail)
-        composer.compose(ParsedEvent.of(envelope), sender).orElseThrow();
+    return (RawEmail) composer.compose(ParsedEvent.of(envelope), sender).orElseThrow();
   }
 }

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import java.time.Clock;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
+import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.simple.SimpleConfig;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.junit.jupiter.api.Test;
@@ -25,16 +24,16 @@ import org.xerial.snappy.SnappyErrorCode;
 class PollFailuresTest {
 
   private final Exception corrupt = new KafkaException("Record batch is corrupt");
-  private Instant now = Instant.EPOCH;
-  private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
-  private final PollFailures failures = new PollFailures(clock);
+  private final MockClock clock = new MockClock();
+  private final PollFailures failures =
+      new PollFailures(new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock));
 
   @Test
   void repeatedFailureIsReportedUntilItStops() {
     fail(3, 1, corrupt);
     assertThat(failures.persistent().get("order-paid")).contains("Record batch is corrupt");
 
-    now = now.plusSeconds(25);
+    clock.addSeconds(25);
     assertThat(failures.persistent()).isEmpty();
   }
 
@@ -82,7 +81,7 @@ class PollFailuresTest {
     when(container.getListenerId()).thenReturn("order-events");
 
     for (int attempt = 0; attempt < 3; attempt++) {
-      now = now.plusSeconds(11);
+      clock.addSeconds(11);
       failures.onAccessDenied(new ConsumerRetryAuthEvent(container, container, reason));
     }
 
@@ -91,7 +90,7 @@ class PollFailuresTest {
 
   private void fail(int times, int secondsApart, Exception failure) {
     for (int i = 0; i < times; i++) {
-      now = now.plusSeconds(secondsApart);
+      clock.addSeconds(secondsApart);
       failures.add("order-paid", failure);
     }
   }

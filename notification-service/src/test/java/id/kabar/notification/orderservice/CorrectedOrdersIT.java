@@ -439,11 +439,8 @@ class CorrectedOrdersIT {
     CorrectedOrders instance = startInstance();
     assertThat(instance.refreshIfStale()).isFalse();
 
-    respondAfter(
-        BEGINNING,
-        list("'orderIds':['%s'],'more':true,".formatted(corrected), FIRST));
-    respondAfter(
-        FIRST, list("'erasedOrderIds':['%s'],".formatted(erased), FIRST));
+    respondAfter(BEGINNING, list("'orderIds':['%s'],'more':true,".formatted(corrected), FIRST));
+    respondAfter(FIRST, list("'erasedOrderIds':['%s'],".formatted(erased), FIRST));
     instance.refresh();
 
     assertKnowsBoth(instance);
@@ -462,11 +459,8 @@ class CorrectedOrdersIT {
 
   @Test
   void callerThatReceivesAPageRequestsTheNextOne() {
-    respondAfter(
-        BEGINNING,
-        list("'orderIds':['%s'],'more':true,".formatted(corrected), FIRST));
-    respondAfter(
-        FIRST, list("'erasedOrderIds':['%s'],".formatted(erased), SECOND));
+    respondAfter(BEGINNING, list("'orderIds':['%s'],'more':true,".formatted(corrected), FIRST));
+    respondAfter(FIRST, list("'erasedOrderIds':['%s'],".formatted(erased), SECOND));
 
     await() // on a busy machine, the first page can use up the caller's time
         .until(
@@ -571,7 +565,10 @@ class CorrectedOrdersIT {
 
   private static void respondAfter(UUID cursor, ResponseDefinitionBuilder response) {
     ORDER_SERVICE.stubFor(
-        get(anyUrl()).withQueryParam("cursor", equalTo(cursor.toString())).withQueryParam("limit", equalTo("500")).willReturn(response));
+        get(anyUrl())
+            .withQueryParam("cursor", equalTo(cursor.toString()))
+            .withQueryParam("limit", equalTo("500"))
+            .willReturn(response));
   }
 
   private static void run(String sql) {

@@ -5,12 +5,12 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.event.Envelope;
-import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.UnknownAttempts;
 import id.kabar.notification.provider.EmailProvider;
 import id.kabar.notification.provider.SelectedProvider;
+import id.kabar.notification.provider.conversion.SenderForm;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

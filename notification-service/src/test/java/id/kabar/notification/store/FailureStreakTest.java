@@ -9,7 +9,7 @@ class FailureStreakTest {
 
   private final RuntimeException failure = new IllegalStateException();
   private Duration now = Duration.ZERO;
-  private final FailureStreak streak = new FailureStreak(() -> now.toNanos());
+  private final FailureStreak<RuntimeException> streak = new FailureStreak<>(() -> now.toNanos());
 
   @Test
   void thirdFailureInARowIsReportedUntilASuccess() {
@@ -31,6 +31,14 @@ class FailureStreakTest {
 
     fail(1);
     assertThat(streak.persistent()).isEmpty();
+  }
+
+  @Test
+  void reportsOnlyItsBeginningAndItsEnd() {
+    assertThat(streak.onSuccess()).isFalse();
+    assertThat(streak.onFailure(failure)).isTrue();
+    assertThat(streak.onFailure(failure)).isFalse();
+    assertThat(streak.onSuccess()).isTrue();
   }
 
   private void fail(int times) {

@@ -50,7 +50,9 @@ class LockForMigrationIT {
     migration.run("begin");
     CompletableFuture<Void> locked =
         runAsync(() -> migration.run("call lock_for_migration('inbox', 'provider')"));
-    await().pollInterval(Duration.ofMillis(10)).until(() -> grantedLocks().contains("AccessExclusiveLock"));
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> grantedLocks().contains("AccessExclusiveLock"));
 
     reader.run("set local statement_timeout = '10s'");
     assertThat(reader.texts("select count(*) from inbox")).containsExactly("0");

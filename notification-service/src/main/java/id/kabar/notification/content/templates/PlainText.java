@@ -95,9 +95,7 @@ final class PlainText implements NodeVisitor {
         case "img" -> add(element.attr("alt"));
         case "sup", "sub" ->
             shiftedDigits =
-                Character.isDigit(last(out))
-                    ? SHIFTED_DIGITS.get(element.normalName())
-                    : null;
+                Character.isDigit(last(out)) ? SHIFTED_DIGITS.get(element.normalName()) : null;
         default -> {}
       }
     }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses HTML and visits each visible node of its body once. A tree takes many times the size of
- * its source, so a long document is visited and discarded in portions while it is parsed. Unlike
- * in a browser, a misplaced tag therefore moves no content of an earlier portion.
+ * its source, so a long document is visited and discarded in portions while it is parsed. Unlike in
+ * a browser, a misplaced tag therefore moves no content of an earlier portion.
  */
 final class VisibleNodes implements NodeFilter {
 

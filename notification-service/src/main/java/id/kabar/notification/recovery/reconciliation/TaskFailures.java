@@ -1,8 +1,10 @@
 package id.kabar.notification.recovery.reconciliation;
 
+import id.kabar.notification.store.FailureStreak;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -12,9 +14,7 @@ import org.springframework.stereotype.Component;
 @Component
 class TaskFailures {
 
-  private record Failure(String problem, long sinceNanos) {}
-
-  private final Map<String, Failure> byTask = new ConcurrentSkipListMap<>();
+  private final Map<String, FailureStreak<String>> byTask = new ConcurrentSkipListMap<>();
   private final Clock clock;
 
   TaskFailures(MeterRegistry meters) {
@@ -23,22 +23,21 @@ class TaskFailures {
 
   /** Returns whether the task has just begun to fail. */
   boolean record(String task, String problem) {
-    Failure earlier = byTask.get(task);
-    byTask.put(
-        task, new Failure(problem, earlier == null ? clock.monotonicTime() : earlier.sinceNanos()));
-    return earlier == null;
+    return of(task).onFailure(problem);
   }
 
   /** Returns whether the task was failing. */
   boolean clear(String task) {
-    return byTask.remove(task) != null;
+    return of(task).onSuccess();
   }
 
   /** The latest problem of a task whose runs have all failed for at least this long. */
   Optional<String> lasting(Duration time) {
-    return byTask.values().stream()
-        .filter(each -> clock.monotonicTime() - each.sinceNanos() >= time.toNanos())
-        .map(Failure::problem)
-        .findFirst();
+    return byTask.values().stream().flatMap(streak -> streak.lasting(time).stream()).findFirst();
+  }
+
+  private FailureStreak<String> of(String task) {
+    return byTask.computeIfAbsent(
+        task, _ -> new FailureStreak<>(clock::monotonicTime, ChronoUnit.FOREVER.getDuration()));
   }
 }

@@ -11,12 +11,7 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/**
- * The single row of the table {@code provider}, which holds the sending state of all instances.
- *
- * <p>A time more than six minutes ahead is ignored. No pause is that long, so it was written before
- * the database clock was set back.
- */
+/** The single row of the table {@code provider}, which holds the sending state of all instances. */
 @Component
 class ProviderTable {
 
@@ -25,9 +20,9 @@ class ProviderTable {
       """
       with flags as (
           select *,
-                 throttled_until between now() and now() + interval '6 minutes' as is_throttled,
-                 shut_until between now() and now() + interval '6 minutes' as is_suspended,
-                 forced_retry_at between now() and now() + interval '6 minutes' as is_backing_off,
+                 pause_is_running(throttled_until) as is_throttled,
+                 pause_is_running(shut_until) as is_suspended,
+                 pause_is_running(forced_retry_at) as is_backing_off,
                  quota and shut_until is not null as quota_spent
           from provider
       ), state as (
@@ -65,7 +60,7 @@ class ProviderTable {
           last_failure = :failure,
           untried_probe_at = null,
           throttled_until = greatest(
-              case when throttled_until <= now() + interval '6 minutes' then throttled_until end,
+              case when pause_is_running(throttled_until) then throttled_until end,
               now() + cast(:pause as interval))
       """;
 
@@ -76,7 +71,7 @@ class ProviderTable {
   private static final String NEXT_UNTRIED_PROBE =
       """
       greatest(now() + case when failures_in_doubt < 100 then interval '0' else interval '1 s' end,
-               case when throttled_until <= now() + interval '6 minutes' then throttled_until end)
+               case when pause_is_running(throttled_until) then throttled_until end)
       """;
 
   private static final String SUSPEND =
@@ -112,7 +107,7 @@ class ProviderTable {
           last_failure = null, untried_probe_at = null, failures_in_doubt = 0
       where outage_since is not null
         and (:conclusive or shut_until is null)
-        and (throttled_until between now() and now() + interval '6 minutes') is not true
+        and pause_is_running(throttled_until) is not true
       """;
 
   /** Time under an operator's pause does not count toward the hold. */
@@ -135,7 +130,7 @@ class ProviderTable {
       """
       update provider
       set next_call_at =
-          case when next_call_at between clock_timestamp() and clock_timestamp() + interval '6 minutes'
+          case when pause_is_running(next_call_at, clock_timestamp())
                then next_call_at
                else clock_timestamp()
           end + cast(:length as interval)

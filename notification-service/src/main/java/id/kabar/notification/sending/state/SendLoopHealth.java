@@ -13,15 +13,15 @@ import org.springframework.stereotype.Component;
 @Order(0) // before reconciliation, whose failure stops no email
 public class SendLoopHealth implements HealthIndicator, LoopHealth {
 
-  private final FailureStreak loop = new FailureStreak(System::nanoTime);
-  private final FailureStreak marks = new FailureStreak(System::nanoTime);
+  private final FailureStreak<RuntimeException> loop = new FailureStreak<>(System::nanoTime);
+  private final FailureStreak<RuntimeException> marks = new FailureStreak<>(System::nanoTime);
 
-  public FailureStreak loop() {
+  public FailureStreak<RuntimeException> loop() {
     return loop;
   }
 
   /** The marks "may be sent". When one fails, the loop releases the claim and succeeds. */
-  public FailureStreak marks() {
+  public FailureStreak<RuntimeException> marks() {
     return marks;
   }
 

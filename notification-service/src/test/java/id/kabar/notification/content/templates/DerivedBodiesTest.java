@@ -147,8 +147,7 @@ class DerivedBodiesTest {
     var children = new IntSummaryStatistics();
 
     VisibleNodes.visit(
-        twoNodes.repeat(20_000),
-        (node, _) -> children.accept(node.parent().childNodeSize()));
+        twoNodes.repeat(20_000), (node, _) -> children.accept(node.parent().childNodeSize()));
 
     assertThat(children.getCount()).as("with the body").isEqualTo(40_001);
     assertThat(children.getMax()).isLessThan(10_000);
@@ -158,8 +157,7 @@ class DerivedBodiesTest {
   void portionsLoseNoTextThatIsMisplacedInATable() {
     String html = "<table><span>" + "<b>x</b>".repeat(5_000) + "</span><tr><td>a</table>";
 
-    assertThat(DerivedBodies.textOf(html))
-        .isEqualToIgnoringNewLines("x".repeat(5_000) + "a");
+    assertThat(DerivedBodies.textOf(html)).isEqualToIgnoringNewLines("x".repeat(5_000) + "a");
   }
 
   @Test

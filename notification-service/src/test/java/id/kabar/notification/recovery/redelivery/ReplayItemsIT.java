@@ -6,10 +6,8 @@ import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.store.GivenStore;
-import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
-import java.sql.PreparedStatement;
 import java.util.List;
 import java.util.UUID;
 import org.flywaydb.core.Flyway;
@@ -17,10 +15,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
-import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 
 /** The items of a replay job, their audit rows, and a job that version 0.2.0 stored. */
 @Tag("slow")

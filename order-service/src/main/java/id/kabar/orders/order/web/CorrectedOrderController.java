@@ -39,7 +39,10 @@ class CorrectedOrderController {
               description =
                   "The events of those orders before the erasure, and of those emails without an order")
           List<UUID> erasedEventIds,
-      @Schema(description = "The current time. notification-service 0.11.0 requires it; continue with `nextCursor`") Instant next,
+      @Schema(
+              description =
+                  "The current time. notification-service 0.11.0 requires it; continue with `nextCursor`")
+          Instant next,
       @Schema(description = "Whether `limit` ended the list early") boolean more,
       @Schema(description = "The current state of the listed orders' addresses")
           List<AddressState> addresses,
@@ -84,10 +87,10 @@ class CorrectedOrderController {
                   "The previous `nextCursor`. Without it, or with the nil UUID, the list starts at its beginning.")
           @RequestParam(required = false)
           @Nullable UUID cursor,
-      @Parameter(deprecated = true, description = "Ignored with `cursor`, and rejected without it.") @RequestParam(required = false) @Nullable Instant since,
-      @Parameter(
-              description =
-                  "Ends the list after this many changes.")
+      @Parameter(deprecated = true, description = "Ignored with `cursor`, and rejected without it.")
+          @RequestParam(required = false)
+          @Nullable Instant since,
+      @Parameter(description = "Ends the list after this many changes.")
           @RequestParam(required = false)
           @Nullable Integer limit) {
     if (limit != null && limit < 1) {
@@ -95,7 +98,9 @@ class CorrectedOrderController {
     }
     if (since != null && cursor == null) {
       throw new InvalidRequest(
-          List.of(new InvalidField("since", "is not supported; pass the previous nextCursor as cursor")));
+          List.of(
+              new InvalidField(
+                  "since", "is not supported; pass the previous nextCursor as cursor")));
     }
     boolean recovering = recovery.lacksChanges(); // first, so that the page has what was repeated
     AddressChanges.Page page = changes.page(cursor, limit);

@@ -102,7 +102,8 @@ class AddressChangesIT {
       Response page = after(start + "&since=" + since + "&limit=100000");
 
       assertThat(listed(page, "orderIds")).contains(order);
-      assertThat(Instant.parse(page.text("next"))).isAfter(Instant.now().minus(Duration.ofHours(1)));
+      assertThat(Instant.parse(page.text("next")))
+          .isAfter(Instant.now().minus(Duration.ofHours(1)));
     }
   }
 
