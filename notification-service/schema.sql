@@ -1917,6 +1917,10 @@ begin
     foreach mode in array array['share update exclusive', 'access exclusive'] loop
         loop
             begin
+                -- A concurrent index build would wait for this transaction forever, and keep its lock.
+                perform pg_stat_clear_snapshot();
+                perform pg_cancel_backend(pid) from pg_stat_progress_create_index
+                where datname = current_database() and relid = any(targets) and command = 'CREATE INDEX CONCURRENTLY';
                 execute format('lock table %s in %s mode', array_to_string(targets, ', '), mode);
                 exit;
             exception when lock_not_available then

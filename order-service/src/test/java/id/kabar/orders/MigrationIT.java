@@ -123,25 +123,9 @@ class MigrationIT {
 
   @Test
   @Tag("slow")
-  void logOfAddressChangesIsCreatedWhileTheLastReleaseBuildsAnIndex() throws SQLException {
+  void lockIsGrantedWhileTheLastReleaseBuildsAnIndexOnItsTable() throws SQLException {
     Database database = TestPostgres.shared().freshDatabase("building", "order_service");
-    flyway(database, "outbox_relay").target("340").load().migrate();
-    try (Connection build = database.connect();
-        Statement statement = build.createStatement()) {
-      build.setAutoCommit(false);
-      statement.execute("lock table address_correction in share update exclusive mode");
-
-      // A real build would in turn wait for the migration.
-      assertThat(runAsync(() -> migrate(database, "outbox_relay")))
-          .succeedsWithin(Duration.ofMinutes(1));
-    }
-  }
-
-  @Test
-  @Tag("slow")
-  void replicaIdentityIsSetWhileTheLastReleaseBuildsAnIndexOnItsTable() throws SQLException {
-    Database database = TestPostgres.shared().freshDatabase("identity", "order_service");
-    flyway(database, "outbox_relay").target("350").load().migrate();
+    flyway(database, "outbox_relay").target("380").load().migrate();
     try (Connection older = database.connect();
         Statement snapshot = older.createStatement()) {
       // The build waits for this snapshot, as it would for the migration's own.
@@ -149,7 +133,8 @@ class MigrationIT {
       older.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       snapshot.execute("select");
       var build =
-          runAsync(() -> database.execute("create index concurrently on outbox_audit (at)"));
+          runAsync(
+              () -> database.execute("create index concurrently on address_correction (caller)"));
       await()
           .until(
               () ->
@@ -163,8 +148,9 @@ class MigrationIT {
 
       assertThat(build).failsWithin(Duration.ofSeconds(30));
     }
-    assertThat(database.texts("select relreplident from pg_class where relname = 'outbox_audit'"))
-        .containsExactly("f");
+    assertThat(database.texts("select indexname from pg_indexes where schemaname = 'public'"))
+        .isNotEmpty()
+        .doesNotContain("address_correction_by_time");
   }
 
   @Test

@@ -139,6 +139,7 @@ class ReleasedDatabasesIT {
 
   private static Map<String, List<String>> rowsByTable(Database database) {
     return database.texts("select tablename from pg_tables where schemaname = 'public'").stream()
+        .filter(table -> !table.equals("provider_report")) // heartbeats of instances; V604 drops it
         .collect(toMap(table -> table, table -> rowsOf(database, table)));
   }
 
