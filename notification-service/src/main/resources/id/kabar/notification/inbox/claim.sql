@@ -61,7 +61,7 @@ with due as materialized (
 ), probe as ( -- one probe at a time across all instances
     update provider
     set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
-    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes' -- later, the clock was set back
+    where case :mode when 'PROBE' then not pause_is_running(shut_until)
                      when 'UNTRIED_PROBE' then shut_until is not null and untried_probe_at <= now()
           end
       and exists (select from inspected where status = 'READY' and (:mode = 'PROBE' or last_failed_at is null))
@@ -99,17 +99,17 @@ with due as materialized (
     where event_id = any(array(select event_id from inspected where status = 'DUPLICATE'))
 )
 (select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported as replayed, copy_of, bytes as attachment_bytes, secret,
-        expiries, unknown_since, unknown_provider, unknown_attempts, sender_form, former_bodies,
+        expiries, unknown_since, unknown_provider, unknown_attempts, sender_form,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
  from ready
  -- The function writes the claims to the ledger, and returns the unknown outcomes from before them.
  -- It updates the same inbox rows as "counted", so its argument makes that update run first.
  join claim_emails(array(select event_id from ready where expiries = expired_claims union all table counted),
-                   :claim, cast(:lifetime as interval), nullif(:sendingThrough, ''), older_version => false) c
+                   :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
    on c.event = event_id
  order by turn)
 union all
-select status, event_id, order_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null
+select status, event_id, order_id, null, null, null, null, null, null, null, null, null, null, null, null, null, null
 from inspected
 where status <> 'READY'
