@@ -1,9 +1,10 @@
 // What staff can do with an order or an email. Each change is confirmed, and the server audits every action.
 import { confirmAction } from '../confirm.js';
-import { byId, notify, showProblem } from '../dom.js';
-import { request } from '../session.js';
+import { byId, notify, showProblem, typedById } from '../dom.js';
+import { plural } from '../format.js';
+import { RequestFailed, request } from '../session.js';
 import { showPreview } from './preview.js';
-import { corrections, emailName } from './words.js';
+import { corrections, emailName, resends } from './words.js';
 
 /** @import { Email, Order } from './types.js' */
 
@@ -27,23 +28,60 @@ function randomKey() {
  */
 const pathOf = (order, email) => `/orders/${order.orderId}/emails/${email.id}`;
 
+const addressField = typedById('act-to', HTMLInputElement);
+byId('act').addEventListener('close', () => addressField.readOnly = false);
+
+/**
+ * Locks the dialog's address unless the request was certainly rejected: after a request that took effect, another address would get nothing.
+ * @param {string} path
+ * @param {object} body
+ * @returns {Promise<Order>}
+ */
+async function postWithAddress(path, body) {
+  const wasLocked = addressField.readOnly;
+  addressField.readOnly = true;
+  const order = await request('POST', path, body).catch(problem => {
+    const explained = problem instanceof RequestFailed && problem.type;
+    if (explained && problem.status < 500) {
+      addressField.readOnly &&= wasLocked;
+      throw problem;
+    }
+    throw new Error(`${explained ? problem.message : 'Kabar did not respond.'} The request may have taken effect, so its address is locked. Repeating it sends no second email.`);
+  });
+  addressField.readOnly &&= wasLocked;
+  return order;
+}
+
 /**
  * @param {Order} order
  * @param {Email} email
- * @param {'optional' | 'required'} address
+ */
+function effectOfSendingAgain(order, email) {
+  if (email.mayHaveArrived) return 'This email may have arrived. Check with the recipient or the provider first.';
+  if (email.beforeCorrection) return `This email went to the old address. Kabar sends it to the corrected one, ${order.customer}.`;
+  if (['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation)) return 'This email was already sent. The recipient gets it once more.';
+  return `Kabar sends this email again${email.private ? ', to the same address' : ''}.`;
+}
+
+/**
+ * @param {Order} order
+ * @param {Email} email
+ * @param {'optional' | 'required' | 'customer'} address
  */
 export function sendAgain(order, email, address = 'optional', action = 'Send again') {
   const key = randomKey(); // a second click or a retry sends no second email
   const { mayHaveArrived } = email;
-  const text = mayHaveArrived ? 'This email may have arrived. Check with the recipient or the provider first.'
-      : ['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation) ? 'This email was already sent. The recipient gets it once more.'
-      : `Kabar sends this email again${email.private ? ', to the same address' : ''}.`;
+  const toCustomer = address === 'customer' || undefined;
+  const text = effectOfSendingAgain(order, email);
   confirmAction({
-    title: `${action}: ${emailName(order, email)}`, label: 'Send again', to: email.private ? null : address, reason: 'optional', danger: mayHaveArrived,
-    text: address === 'required' ? `${text} The address applies to this email only.` : text,
+    title: `${action}: ${emailName(order, email)}`, label: 'Send again', to: email.private || address === 'customer' ? null : address, reason: 'optional', danger: mayHaveArrived,
+    text: { optional: text, required: `${text} The address applies to this email only.`, customer: `Kabar sends this email to ${order.customer}, even if the customer already has it.` }[address],
     warning: mayHaveArrived ? 'I accept that the recipient may get it twice' : undefined,
-    run: ({ reason, to }) => request('POST', `${pathOf(order, email)}/send-again`, { key, reason, to, acceptDuplicate: mayHaveArrived }),
-    done: () => announce('The email will be sent again.'),
+    run: async ({ reason, to }) => {
+      const after = await postWithAddress(`${pathOf(order, email)}/send-again`, { key, reason, to, toCustomer, acceptDuplicate: mayHaveArrived });
+      return to ?? after.emails.find(each => each.id === key)?.resentTo ?? 'the same address';
+    },
+    done: recipient => announce(`The email will be sent again to ${recipient}.`),
   });
 }
 
@@ -59,13 +97,14 @@ export function correctAddress(order, email) {
     text: order.dataExpiredAt ? 'Later emails of this order go to this address. Earlier emails are not sent again, because their data has expired. Do not correct it if the customer has asked for an erasure.'
         : 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one. All later emails go there too.',
     run: async ({ reason, to }) => {
-      /** @type {Order} */
-      const after = await request('POST', `/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });
+      const after = await postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });
       if (corrections(after) === corrections(order) && after.emails.length === order.emails.length) {
         throw new Error('The order already has this address, so nothing was sent. Check it with the customer. If it is right, ask an operator to send the email again.');
       }
+      const resent = resends(after) - resends(order);
+      return `The address was corrected to ${to}. ${resent > 0 ? plural(resent, 'email') : 'No email'} will be sent again.`;
     },
-    done: () => announce('The address was corrected.'),
+    done: announce,
   });
 }
 

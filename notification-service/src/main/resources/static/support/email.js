@@ -14,8 +14,11 @@ import { attachmentsOf, badge, emailName, toneOf } from './words.js';
 const ACTIONS = {
   CORRECT_ADDRESS: { name: 'correct-address', label: 'Correct the address', run: correctAddress },
   SEND_AGAIN: { name: 'send-again', label: 'Send again', run: sendAgain },
+  SEND_TO_CUSTOMER: { name: 'send-to-customer', label: 'Send to the customer', run: (order, email) => sendAgain(order, email, 'customer', 'Send to the customer') },
   CONFIRM_ARRIVED: { name: 'arrived', label: 'It arrived', run: confirmArrived },
   MARK_HANDLED: { name: 'handled', label: 'Handled', run: markHandled },
+  PREVIEW: { name: 'preview', label: 'Preview', run: preview },
+  DISCARD: { name: 'discard', label: 'Discard', run: discard, permission: 'may-operate' },
 };
 
 /** Kabar does not keep the one-off address of an email that was sent again, so it must be entered again. @type {Action} */
@@ -30,9 +33,7 @@ function buttons(order, email) {
   const addressAtFault = email.situation === 'WAITING' || (email.needsAttention && !['FAILED', 'MAILBOX_FULL'].includes(email.situation));
   const actions = email.actions.flatMap(action => action === 'CORRECT_ADDRESS' && !addressAtFault ? SEND_TO_ADDRESS : ACTIONS[action] ?? []);
   // An email that is fine invites no action, only the provider's log can decide an unknown outcome, and Handled is final.
-  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && actions[0] !== ACTIONS.MARK_HANDLED && actions[0];
-  if (email.state !== 'ERASED' && !email.dataExpiredAt && !email.copyOf && !email.secret && !email.private) actions.push({ name: 'preview', label: 'Preview', run: preview });
-  if (email.state === 'WAITING') actions.push({ name: 'discard', label: 'Discard', run: discard, permission: 'may-operate' });
+  const primary = email.needsAttention && email.situation !== 'OUTCOME_UNKNOWN' && ['CORRECT_ADDRESS', 'SEND_AGAIN'].includes(email.actions[0]) && actions[0];
   return actions.map(action => {
     const { name, label, run, permission = 'may-assist' } = action;
     const made = button(label, () => run(order, email), `${name} ${permission} ${action === primary ? 'main' : 'quiet'}`);
@@ -51,8 +52,8 @@ export function emailCard(order, email) {
   const steps = order.steps.filter(step => email.id && step.email === email.id);
   const title = link(emailName(order, email), orderUrl(order.orderId, email.id));
   title.id = `title-${id}`;
-  const facts = [email.otherRecipient && !email.resendOf && !email.copyOf && `To ${email.otherRecipient}`, attachmentsOf(email.attachments),
-    (email.secret || email.private) && `${email.secret ? 'Secret' : 'Private'}: only the recipient sees its content`,
+  const facts = [email.otherRecipient && !email.resendOf && !email.copyOf && `To ${email.otherRecipient}`, email.redirected && `To ${email.resentTo}`,
+    attachmentsOf(email.attachments), (email.secret || email.private) && `${email.secret ? 'Secret' : 'Private'}: only the recipient sees its content`,
     ...logClues(isSupport() ? { messageId: email.messageId } : email)].filter(Boolean).join(' · ');
   const deadLetter = email.deadLetter && element('span', '', element('span', 'support-only', String(email.deadLetter)),
       link(`Open dead letter ${email.deadLetter}`, `dead-letters/#${email.deadLetter}`, 'may-monitor'));

@@ -11,7 +11,7 @@ import { markStages, showCount, showWaiting } from './stages.js';
  * @typedef {object} Provider
  * @property {string | null} reason
  * @property {string | null} lastFailure
- * @property {number} [refused]
+ * @property {number} refused
  * @property {{name: string, active: boolean} | null} fallback
  * @property {{emails: number, oldestMillis: number}} pending
  */

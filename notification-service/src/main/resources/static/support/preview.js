@@ -23,7 +23,7 @@ function withImages(html, images) {
 }
 
 /** @param {import('./types.js').Preview} email */
-export function showPreview({ subject, text, html, attachments, message, images = {} }) {
+export function showPreview({ subject, text, html, attachments, message, images }) {
   byId('preview-html').replaceChildren(html && previewFrame(withImages(html, new Map(Object.entries(images))), undefined, message));
   byId('preview-plain').toggleAttribute('open', !html);
   byId('preview-subject').textContent = `Subject: ${subject}`;

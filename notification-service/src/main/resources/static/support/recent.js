@@ -138,7 +138,7 @@ export async function loadRecent(get, background) {
     /** @type {EmailPage} */
     const page = await get('/emails?' + query());
     if (request !== latestRequest) return;
-    offerKinds(page.storedKinds ?? page.kinds);
+    offerKinds(page.storedKinds);
     const hasLinks = !byId('table').hidden || !byId('reports').hidden;
     if (!awaited && shownReports !== null && hasLinks && mayBeInUse()) offerPage(page);
     else showPage(page);
@@ -147,7 +147,7 @@ export async function loadRecent(get, background) {
   } catch (problem) {
     if (request !== latestRequest) return;
     if (shownReports !== null) throw problem; // the list stays, marked as out of date
-    showPage({ emails: [], kinds: [] });
+    showPage({ emails: [], storedKinds: [] });
     shownReports = null;
     byId('empty-text').textContent = `The emails could not be loaded: ${messageOf(problem)}`;
     if (awaited) byId('list-status').textContent = byId('empty-text').textContent;
@@ -158,7 +158,7 @@ export async function loadRecent(get, background) {
 
 /** @param {Get} get */
 export async function loadAttentionCount(get) {
-  /** @type {{ emails: number, rejectedReports: number | null, refused?: number }} */
+  /** @type {{ emails: number, rejectedReports: number | null, refused: number }} */
   const { emails, rejectedReports, refused } = await get('/emails/attention');
   showRefused(refused);
   const count = emails + (rejectedReports ?? 0);

@@ -33,12 +33,14 @@ function exactMatch({ matches, rejectedReports }, text) {
 }
 
 /** @param {Match} match */
-function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest, mostUrgent }, remark = '') {
+function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest, mostUrgent }, otherDomain = false) {
   const title = key ? emailTitle({ ...latest, kind, key }) : `Order ${orderNumber ?? id}`;
-  const facts = [latest?.ccOrBcc && 'Cc or Bcc', latest?.resend ? `Sent again to ${latest.recipient ?? 'its recipient'}` : latest?.recipient ?? recipient,
-    mostUrgent && emailTitle(mostUrgent) + (mostUrgent.copy ? ' (shop’s copy)' : ''), key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`,
-    !key && mostUrgent === null && 'No email recorded', matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key', remark];
   const email = latest ?? mostUrgent;
+  const address = email ? email.recipient : recipient; // the badge is about this address, which may not be the order's
+  const facts = [latest?.ccOrBcc && 'Cc or Bcc', email?.resend ? `Sent again to ${address ?? 'its recipient'}` : address,
+    mostUrgent && emailTitle(mostUrgent) + (mostUrgent.copy ? ' (shop’s copy)' : ''), key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`,
+    !key && mostUrgent === null && 'No email recorded', matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key',
+    otherDomain && address !== recipient && `found by ${recipient}`, otherDomain && 'possibly another person’s'];
   return entry(link(title, orderUrl(id, email?.id)), element('div', 'soft', facts.filter(Boolean).join(' · ')), latest?.at ?? at, email);
 }
 
@@ -58,6 +60,10 @@ function outcomeOf({ matches, rejectedReports, more, otherDomains, partialAddres
   if (rejection) return rejection;
   return `Nothing matches “${text}”. Try the beginning of the order number, or ${partialAddresses ? 'the first three or more characters of the' : 'the whole'} address.`;
 }
+
+/** @param {SearchResult} result */
+const mayMissRejections = ({ matches, rejectedReports }) =>
+    rejectedReports.length === 0 && (matches.length === 0 || matches.some(match => match.matchedBy === 'ADDRESS' && !match.exact));
 
 /**
  * @param {string} outcome
@@ -80,7 +86,8 @@ export async function showSearch(text) {
     if (search !== latestSearch) return;
     if (result.matches.some(match => match.matchedBy === 'ADDRESS')) hideSearchText();
     showOutcome(outcomeOf(result, text), [...result.matches.map(match => matchItem(match)), ...result.rejectedReports.map(report => rejectedReport(report, () => showSearch(text))),
-      ...result.otherDomains.map(match => matchItem(match, 'possibly another person’s'))]);
+      ...result.otherDomains.map(match => matchItem(match, true))]);
+    if (mayMissRejections(result)) byId('search-status').append(element('span', 'hint', 'A request that Kabar has rejected is found only by its whole address or order number.'));
     byId('search-status').append(element('strong', 'on-its-way', 'A recent email may still be on its way from the shop to Kabar. Search again when the delay is over.'));
     return result;
   } catch (problem) {

@@ -34,7 +34,8 @@
  * @property {string} situation
  * @property {string} label
  * @property {boolean} needsAttention
- * @property {boolean} [handled]
+ * @property {boolean} handled
+ * @property {boolean} beforeCorrection
  * @property {boolean} mayHaveArrived
  * @property {string} summary
  * @property {string | null} until
@@ -46,6 +47,7 @@
  * @property {boolean} secret
  * @property {boolean} private
  * @property {boolean} redirected
+ * @property {string | null} resentTo
  * @property {string | null} replacedBy
  * @property {string | null} messageId
  * @property {string | null} rowAt
@@ -53,7 +55,7 @@
 
 /** @typedef {{name: string | null, contentType: string, available: boolean}} Attachment */
 /** @typedef {{at: string, step: string, text: string, plain: string | null, email: string | null, detail: string | null}} Step */
-/** @typedef {{subject: string, text: string, html: string, attachments: Attachment[], message: boolean, images?: Record<string, string>}} Preview */
+/** @typedef {{subject: string, text: string, html: string, attachments: Attachment[], message: boolean, images: Record<string, string>}} Preview */
 
 /**
  * @typedef {object} ListedEmail
@@ -74,11 +76,12 @@
  * @property {string} situation
  * @property {string} label
  * @property {boolean} needsAttention
- * @property {boolean} [handled]
+ * @property {boolean} handled
+ * @property {boolean} beforeCorrection
  */
 
-/** @typedef {{id: number, canBeHandled?: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
-/** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, kinds: string[], storedKinds?: string[]}} EmailPage */
+/** @typedef {{id: number, canBeHandled: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
+/** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, storedKinds: string[]}} EmailPage */
 /** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean, latest?: ListedEmail, mostUrgent?: ListedEmail | null}} Match */
 /** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean, otherDomains: Match[], partialAddresses: boolean}} SearchResult */
 

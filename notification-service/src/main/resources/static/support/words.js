@@ -12,14 +12,21 @@ const MINOR_UNITS = {
   0: 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF', 3: 'BHD IQD JOD KWD LYD OMR TND', 4: 'CLF UYW',
 };
 
-/** @typedef {Pick<Email, 'label' | 'situation' | 'needsAttention' | 'handled'>} Status */
+/** @typedef {Pick<Email, 'label' | 'situation' | 'needsAttention'> & {handled?: boolean, beforeCorrection?: boolean}} Status */
 
 /** @param {Status} email */
-export const toneOf = ({ situation, needsAttention }) => TONES[situation] ?? (needsAttention ? 'bad' : 'plain');
+export const toneOf = ({ situation, needsAttention, beforeCorrection }) =>
+    beforeCorrection && !needsAttention ? 'plain' : TONES[situation] ?? (needsAttention ? 'bad' : 'plain');
+
+/** @param {Status} email */
+function labelOf({ label, situation, needsAttention, handled, beforeCorrection }) {
+  if (!beforeCorrection) return handled ? 'Handled' : label;
+  return `${situation === 'OUTCOME_UNKNOWN' ? label : needsAttention ? 'Failed' : 'Sent'} before the address was corrected`;
+}
 
 /** @param {Status} email */
 export function badge(email) {
-  const made = element('span', 'badge', email.handled ? 'Handled' : email.label);
+  const made = element('span', 'badge', labelOf(email));
   made.dataset.tone = toneOf(email);
   return made;
 }
@@ -52,6 +59,9 @@ export function amountOf({ totalAmount, currency }) {
 
 /** @param {Order} order */
 export const corrections = order => order.steps.filter(step => step.step === 'ADDRESS_CORRECTED').length;
+
+/** @param {Order} order */
+export const resends = order => order.emails.filter(email => email.resentTo).length;
 
 /**
  * Returns a name that is unique within the order. An email that was sent again is named after its original.

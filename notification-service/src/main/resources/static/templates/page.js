@@ -2,7 +2,7 @@
 import { byId, definitions, element, link, messageOf, typedById } from '../dom.js';
 import { keepUpdated, refresh } from '../live.js';
 import { previewFrame } from '../preview.js';
-import { RequestFailed, request } from '../session.js';
+import { RequestFailed, isSupport, request } from '../session.js';
 
 /**
  * @typedef {{name: string, languages: string[], withoutExample: string[], templateError?: string}} Kind
@@ -39,6 +39,9 @@ function nameOf(tag) {
   }
 }
 
+/** Such a text may name a file on the server or a setting. @param {string} text */
+const technical = text => isSupport() ? 'An operator can see the details.' : text;
+
 /**
  * Renders the selected example, and explains what is wrong with it.
  * @param {import('../live.js').Get} get
@@ -53,7 +56,7 @@ async function preview(get, kind, selection) {
     const effect = kind.languages.length > 0
         ? 'Until the file is fixed, emails and this preview use the last valid templates.'
         : 'No email of this kind can be sent until the file is fixed.';
-    problems.push(`Template error: ${kind.templateError}`, effect);
+    problems.push(`Template error: ${technical(kind.templateError)}`, effect);
     if (kind.languages.length === 0) return { problems };
   }
   try {
@@ -65,9 +68,9 @@ async function preview(get, kind, selection) {
     if (kind.withoutExample.includes(email.language)) {
       problems.push('This preview has no example data. Save the body of a request as example.json in the kind’s folder.');
     }
-    return { email, problems: [...problems, ...email.warnings.map(warning => `Warning: ${warning}`)] };
+    return { email, problems: [...problems, ...new Set(email.warnings.map(warning => `Warning: ${technical(warning)}`))] };
   } catch (problem) {
-    if (problem instanceof RequestFailed && problem.status === 400) return { problems: [...problems, problem.message] };
+    if (problem instanceof RequestFailed && problem.status === 400) return { problems: [...problems, isSupport() ? 'This example cannot be shown. An operator can see why.' : problem.message] };
     throw problem;
   }
 }

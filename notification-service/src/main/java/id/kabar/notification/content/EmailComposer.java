@@ -96,9 +96,20 @@ public class EmailComposer {
     return byType;
   }
 
-  /** As {@link #compose(ParsedEvent, RequestForm)}, for a preview. */
+  /** Whether the brand of an event is usable now, and its kind too unless it is a message. */
+  public boolean hasTemplates(String type, StoredEvent event) {
+    String brand = kinds.brandOf(type, event);
+    String kind = kinds.nameOf(EventTypes.qualifiedType(type, event.text("kind")));
+    return event.content() instanceof Content.Message
+        ? templates.sender(brand).isPresent()
+        : templates.usableKinds(brand).contains(kind);
+  }
+
+  /**
+   * As {@link #compose(ParsedEvent, RequestForm)}, for a preview, whose address may be in doubt.
+   */
   public Optional<Email> compose(Envelope envelope) {
-    return compose(ParsedEvent.of(envelope), RequestForm.FIRST)
+    return compose(ParsedEvent.of(envelope), RequestForm.FIRST, false)
         .map(DerivedBodies.CONVERTER::forStaff);
   }
 
@@ -113,6 +124,10 @@ public class EmailComposer {
    * @throws id.kabar.notification.orderservice.AddressInDoubt if a correction failed or was lost
    */
   public Optional<Outgoing> compose(ParsedEvent event, RequestForm form) {
+    return compose(event, form, true);
+  }
+
+  private Optional<Outgoing> compose(ParsedEvent event, RequestForm form, boolean toSend) {
     Envelope envelope = event.envelope();
     UUID emailId = event.fields().uuid("emailId");
     Listing listing =
@@ -137,7 +152,7 @@ public class EmailComposer {
     rejectDisclosure(event);
     rejectExpiredCustomer(data); // a later correction restores the address, but no other field
 
-    json.setAll(currentPersonalFields(event, data, listing));
+    json.setAll(currentPersonalFields(event, data, listing, toSend));
     if (isErased(data)) {
       return Optional.empty();
     }
@@ -201,7 +216,8 @@ public class EmailComposer {
   }
 
   /** The fields that the event omits, or that have changed since. Usually there is none. */
-  private ObjectNode currentPersonalFields(ParsedEvent event, EventData data, Listing listing) {
+  private ObjectNode currentPersonalFields(
+      ParsedEvent event, EventData data, Listing listing, boolean toSend) {
     if (event.visibility() == Visibility.SECRET) {
       return event.content() instanceof Content.Message
           ? orders.personalFields(event)
@@ -212,7 +228,10 @@ public class EmailComposer {
     boolean aboutCustomer = !data.has(DerivedEvents.OTHER_RECIPIENT);
     // The key also covers a failed correction, and an order that was lost and reported again.
     boolean check =
-        aboutCustomer && !event.lineage().isCopy() && listing.isListed(Listing.keyOf(order));
+        toSend
+            && aboutCustomer
+            && !event.lineage().isCopy()
+            && listing.isListed(Listing.keyOf(order));
     Supplier<ObjectNode> request = () -> orders.personalFields(event);
     Supplier<ObjectNode> fields = check ? () -> corrected.withoutDoubt(order, request) : request;
     if (data.address("customerEmail").equals(OrderService.WITHHELD)) {

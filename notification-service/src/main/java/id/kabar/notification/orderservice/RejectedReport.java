@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind payment, refund, shipment, or confirmation for an order that is paid later; from the
  *     shop's outbox also order, correction or unknown
+ * @param type that of the problem which its latest attempt got
  * @param detail why its latest attempt was rejected
  * @param wrongRecipient whether it is an email whose recipient is its only error
  */
@@ -28,6 +29,7 @@ public record RejectedReport(
     Instant firstAt,
     Instant lastAt,
     int status,
+    @Nullable String type,
     String detail,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Fault> errors,
     boolean wrongRecipient) {

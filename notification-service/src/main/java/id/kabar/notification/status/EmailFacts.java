@@ -11,10 +11,12 @@ import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.store.Cause;
+import id.kabar.notification.store.FailureReason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +57,11 @@ public record EmailFacts(
   }
 
   public Optional<DeadLetter> openDeadLetter() {
-    return Optional.ofNullable(stored)
-        .flatMap(email -> records.deadLetterOf(email.eventId()))
-        .filter(DeadLetter::isUnresolved);
+    return deadLetter().filter(DeadLetter::isUnresolved);
+  }
+
+  private Optional<DeadLetter> deadLetter() {
+    return Optional.ofNullable(stored).flatMap(email -> records.deadLetterOf(email.eventId()));
   }
 
   /**
@@ -70,9 +74,8 @@ public record EmailFacts(
 
   /** Why the provider rejected or bounced it, if a person has then discarded it. */
   public Optional<Situation> discardedRejection() {
-    return Optional.ofNullable(stored)
+    return deadLetter()
         .filter(_ -> situation() == Situation.DISCARDED && !mayHaveArrived())
-        .flatMap(email -> records.deadLetterOf(email.eventId()))
         .filter(closed -> closed.state() == DeadLetter.State.DISCARDED)
         .map(closed -> Situation.ofFailure(closed.cause(), closed.detail()))
         .filter(Situation::isRejection);
@@ -96,6 +99,11 @@ public record EmailFacts(
   /** Whether it goes to the address of an order's customer, so that a correction applies to it. */
   public boolean isForCustomer() {
     return event != null && !isCopy() && event.isForCustomer() && !isRedirected();
+  }
+
+  /** Whether it repeats an email of an order's customer at another address. */
+  public boolean isOneOffResendForCustomer() {
+    return event != null && event.isForCustomer() && isRedirected();
   }
 
   private boolean isUnreadable() {
@@ -142,6 +150,42 @@ public record EmailFacts(
   public boolean isErased() {
     return progress.state() == EmailState.ERASED
         || (event != null && event.recipient().equals(OrderService.ERASED));
+  }
+
+  /**
+   * An erasure removes the doubt from the ledger, so this reads the attempts and the dead letter.
+   */
+  public Optional<Situation> failureBeforeErasure() {
+    List<Situation> failures =
+        Stream.concat(
+                attempts().stream().map(OrderRecords.Attempt::situation),
+                deadLetter().map(it -> Situation.ofFailure(it.cause(), it.detail())).stream())
+            .toList();
+    return isUnsent() && (mayHaveArrived() || failures.contains(Situation.OUTCOME_UNKNOWN))
+        ? Optional.of(Situation.OUTCOME_UNKNOWN)
+        : failures.reversed().stream().findFirst();
+  }
+
+  /** Whether its data or its template had an error, and it has not been sent since. */
+  public boolean failedToRender() {
+    return isUnsent()
+        && deadLetter().stream()
+            .anyMatch(
+                it -> it.cause() == Cause.POISON || it.reason() == FailureReason.TEMPLATE_FAILED);
+  }
+
+  /** Only the inbox's emails can be discarded, and not while the provider receives them. */
+  public boolean canBeDiscarded() {
+    return stored != null && stored.dueAt() != null && progress.state() == EmailState.WAITING;
+  }
+
+  /** Its failed attempts, the oldest first. */
+  public List<OrderRecords.Attempt> attempts() {
+    return records.attempts().stream().filter(each -> each.eventId().equals(id())).toList();
+  }
+
+  private boolean isUnsent() {
+    return stored != null && stored.sentAt() == null;
   }
 
   public boolean isSecret() {
@@ -200,20 +244,26 @@ public record EmailFacts(
     Instant attempted =
         requireNonNullElse(
             stored.sentAt(),
-            records
-                .deadLetterOf(stored.eventId())
-                .map(DeadLetter::lastFailedAt)
-                .orElse(stored.receivedAt()));
-    return wasCorrectedBetween(attempted, Instant.MAX);
+            deadLetter().map(DeadLetter::lastFailedAt).orElse(stored.receivedAt()));
+    return wasCorrectedAfter(attempted);
+  }
+
+  public boolean wasCorrectedAfter(Instant time) {
+    return wasCorrectedBetween(time, Instant.MAX);
+  }
+
+  /** Whether its situation concerns an address that a correction has replaced since. */
+  public boolean endedBeforeCorrection() {
+    return situation().concernsOneAddress() && wasCorrectedSince();
   }
 
   /**
    * An attempt misses a correction that is made during it, or that its instance has not read yet.
-   * The address that it used is not recorded. An opt-out also applies to the new address.
+   * The address that it used is not recorded.
    */
   public boolean mayHaveFailedAtFormerAddress() {
     return situation().isRejection()
-        && situation() != Situation.UNSUBSCRIBED
+        && situation().concernsOneAddress()
         && (wasCorrectedSince() || wasCorrectedBefore(Instant.MAX));
   }
 

@@ -61,6 +61,11 @@ public enum Situation {
     return this == ADDRESS_UNKNOWN || this == BOUNCED || this == SUPPRESSED || this == MAILBOX_FULL;
   }
 
+  /** Whether it says nothing about a later address. An opt-out also applies to that one. */
+  public boolean concernsOneAddress() {
+    return isSuccess() || this == OUTCOME_UNKNOWN || (isRejection() && this != UNSUBSCRIBED);
+  }
+
   static Situation of(EmailFacts email) {
     return switch (email.nextActor()) {
       case KABAR -> WAITING;

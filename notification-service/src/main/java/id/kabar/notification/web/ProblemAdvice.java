@@ -42,14 +42,18 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
   ResponseEntity<ProblemDetail> database(RuntimeException e) {
     log.warn("An operator request failed on the database: {}", DatabaseErrors.describe(e));
     Rejection rejection = ofDatabase(e);
-    return problem(rejection.status(), rejection.type(), rejection.detail());
+    var problem = Problems.of(rejection.status(), rejection.type(), rejection.detail());
+    DatabaseErrors.rejection(e).ifPresent(cause -> TechnicalCauses.add(problem, cause));
+    return ResponseEntity.of(problem.getBody()).build();
   }
 
   static Rejection ofDatabase(RuntimeException failure) {
     String detail =
         PoolTimeouts.isPoolBusy(failure)
             ? "No database connection was free in time. Retry shortly."
-            : DatabaseErrors.rejection(failure).orElse("The database is unavailable. Retry later.");
+            : DatabaseErrors.rejection(failure).isPresent()
+                ? "The database rejected the request."
+                : "The database is unavailable. Retry later.";
     return new Rejection(HttpStatus.SERVICE_UNAVAILABLE, "database-unavailable", detail);
   }
 

@@ -18,7 +18,7 @@ import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 
-/** Replaces a controller's problem with the error page if a browser would display it. */
+/** Fits a controller's problem to its reader: to the role, and as an error page to a browser. */
 @ControllerAdvice
 class ProblemPages implements ResponseBodyAdvice<Object> {
 
@@ -36,6 +36,9 @@ class ProblemPages implements ResponseBodyAdvice<Object> {
       Class<? extends HttpMessageConverter<?>> converter,
       ServerHttpRequest request,
       ServerHttpResponse response) {
+    if (body instanceof ProblemDetail problem) {
+      TechnicalCauses.complete(problem, request.getPrincipal());
+    }
     if (body instanceof ProblemDetail problem
         && request instanceof ServletServerHttpRequest in
         && response instanceof ServletServerHttpResponse out

@@ -72,6 +72,9 @@ class TemplateGalleryIT extends RunningService {
     Files.createDirectories(WELCOME);
     Files.writeString(WELCOME.resolve("subject.txt"), "Welcome, {{data.name}}");
     Files.writeString(WELCOME.resolve("body.txt"), "Hello {{#data.name}}");
+    open("#/welcome?language=en", "agent");
+    browser.shows("#problems", "Template error");
+    assertThat(browser.text("#problems")).doesNotContain("body.txt");
     open("#/welcome?language=en", "operator");
     browser.shows("#problems", "body.txt");
     browser.shows("#kind-welcome", "Template error");

@@ -206,7 +206,7 @@ class LostOrderIT extends RunningService {
         .contains("<" + event + "@kabar.id>", "RECORD_LOST");
     assertThat(get("/diagnostics").toString()).contains("with an unknown outcome");
     assertThat(get("/orders/" + reportedAgain).toString())
-        .contains("in a restore", "[\"CONFIRM_ARRIVED\",\"SEND_AGAIN\"]")
+        .contains("in a restore", "[\"CONFIRM_ARRIVED\",\"SEND_AGAIN\",\"PREVIEW\"]")
         .doesNotContain("did not confirm");
 
     // As after a replay that failed for another reason.

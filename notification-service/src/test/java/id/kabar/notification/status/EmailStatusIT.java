@@ -20,8 +20,6 @@ import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
@@ -54,39 +52,6 @@ class EmailStatusIT {
   /** Also the id of its order. */
   private final UUID email = UUID.randomUUID();
 
-  /** A row of the table. An empty cell is an empty string. */
-  record Row(
-      String name,
-      String inbox,
-      String ledger,
-      String deadLetter,
-      String others,
-      String status,
-      EmailState state,
-      Situation situation,
-      NextActor nextActor,
-      String outcome) {
-
-    static Row of(List<String> cells) {
-      return new Row(
-          cells.get(0),
-          cells.get(1),
-          cells.get(2),
-          cells.get(3),
-          cells.get(4),
-          cells.get(5),
-          EmailState.valueOf(cells.get(6)),
-          Situation.valueOf(cells.get(7)),
-          NextActor.valueOf(cells.get(8)),
-          cells.get(9));
-    }
-
-    @Override
-    public String toString() {
-      return name;
-    }
-  }
-
   @AfterEach
   void removeEmail() {
     store.empty();
@@ -95,8 +60,8 @@ class EmailStatusIT {
 
   @ParameterizedTest
   @MethodSource("rows")
-  void storedRowsHaveTheDocumentedStates(Row row) throws IOException {
-    given(row);
+  void storedRowsHaveTheDocumentedStates(StateRow row) throws IOException {
+    row.store(store.jdbc, email, email, "type");
 
     OrderActivity activity = queries.withUnlistedEvents(email, OrderActivity.NONE);
     OrderRecords records = queries.of(email, activity.events());
@@ -142,8 +107,8 @@ class EmailStatusIT {
 
   @ParameterizedTest
   @MethodSource("rows")
-  void chartCountsAnEmailAsTheListShowsIt(Row row) {
-    given(row);
+  void chartCountsAnEmailAsTheListShowsIt(StateRow row) {
+    row.store(store.jdbc, email, email, "type");
     store.run(
         """
         update processed_event set received_at = '2026-12-01T00:00Z';
@@ -162,15 +127,15 @@ class EmailStatusIT {
 
   @Test
   void tableHasEveryStateSituationAndNextActor() throws IOException {
-    assertThat(rows()).extracting(Row::state).contains(EmailState.values());
-    assertThat(rows()).extracting(Row::situation).contains(Situation.values());
-    assertThat(rows()).extracting(Row::nextActor).contains(NextActor.values());
+    assertThat(rows()).extracting(StateRow::state).contains(EmailState.values());
+    assertThat(rows()).extracting(StateRow::situation).contains(Situation.values());
+    assertThat(rows()).extracting(StateRow::nextActor).contains(NextActor.values());
   }
 
   @Test
   void tableHasEveryStatus() throws IOException, ClassNotFoundException {
     assertThat(rows())
-        .extracting(Row::status)
+        .extracting(StateRow::status)
         .containsAll(namesOf(StoredEmail.Status.class))
         .containsAll(
             namesOf(Class.forName("id.kabar.notification.recovery.reconciliation.EventStatus")));
@@ -182,8 +147,9 @@ class EmailStatusIT {
     String function = store.texts("select pg_get_functiondef('email_outcome'::regproc)").getFirst();
 
     assertThat(rows())
-        .extracting(Row::outcome)
-        .containsAll(table("shop-outbox.md", "The row's outcome").map(List::getFirst).toList())
+        .extracting(StateRow::outcome)
+        .containsAll(
+            StateRow.table("shop-outbox.md", "The row's outcome").map(List::getFirst).toList())
         .containsAll(
             Pattern.compile("'([a-z_]+)'")
                 .matcher(function)
@@ -205,79 +171,12 @@ class EmailStatusIT {
         .isEqualTo(cause.isReported());
   }
 
-  static List<Row> rows() throws IOException {
-    return table("email-states.md", "The email").map(Row::of).toList();
-  }
-
-  private static Stream<List<String>> table(String page, String firstHeading) throws IOException {
-    return Files.readAllLines(Path.of("../docs/reference", page)).stream()
-        .dropWhile(line -> !line.startsWith("| " + firstHeading + " |"))
-        .takeWhile(line -> line.startsWith("|"))
-        .skip(2)
-        .map(
-            line ->
-                Stream.of(line.replace("`", "").split("\\|", -1))
-                    .skip(1)
-                    .map(String::strip)
-                    .toList());
+  static List<StateRow> rows() throws IOException {
+    return StateRow.all();
   }
 
   private static List<String> namesOf(Class<?> vocabulary) {
     return Stream.of(requireNonNull(vocabulary.getEnumConstants())).map(Object::toString).toList();
-  }
-
-  private void given(Row row) {
-    store
-        .jdbc
-        .sql(
-            """
-            insert into processed_event
-                (event_id, order_id, type, state, attempts, owner, claim_expires_at, provider_message_id, sent_at, closed_at,
-                 unknown_since, confirmed_by)
-            select :id, :id, 'type', state, 1,
-                   case state when 'SENDING' then 'owner' end, case state when 'SENDING' then now() end,
-                   case state when 'SENT' then 'message' end, case state when 'SENT' then now() end,
-                   case state when 'ERASED' then now() end,
-                   case when :ledger ~ 'unknown_since' then now() end, case when :ledger ~ 'confirmed_by' then 'operator' end
-            from split_part(:ledger, ' ', 1) state
-            where state <> '';
-
-            insert into inbox (event_id, order_id, type, since, due_at, payload, headers)
-            select :id, :id, 'type', now(), now() + interval '1 minute', '', '[]'
-            where :inbox = 'yes';
-
-            insert into dead_letter
-                (reference, event_id, order_id, state, cause, reason, detail, expired_at, settled_at,
-                 attempts, first_failed_at, last_failed_at, headers)
-            select :id, :id, :id, word[1], word[2], substring(word[3] from '^[A-Z_]+$'), split_part(:deadLetter, '"', 2),
-                   case word[3] when 'expired_at' then now() end, case when word[1] in ('RESOLVED', 'DISCARDED') then now() end,
-                   1, case :ledger when '' then now() - interval '10 years' else now() end, now(), '[]'
-            from string_to_array(:deadLetter, ' ') word
-            where :deadLetter <> '';
-
-            insert into delivery_report (id, message_id, kind, at, event_id)
-            select :id, 'message', kind[1], now(), :id
-            from regexp_matches(:others, 'delivery_report ([A-Z]+)') kind;
-
-            insert into expected_event (event_id, order_id, occurred_at, type, status)
-            select :id, :id, now(), 'type', status[1]
-            from regexp_matches(:others, 'expected_event ([A-Z]+)') status;
-
-            with resent as (
-                insert into resend (event_id, order_id, original_id, operator, reason, recipient)
-                select gen_random_uuid(), :id, :id, 'operator', '', ''
-                where :others ~ 'resend'
-                returning event_id)
-            insert into inbox (event_id, order_id, type, since, due_at, payload, headers)
-            select event_id, :id, 'type', now(), now(), '', '[]'
-            from resent
-            """)
-        .param("id", email)
-        .param("ledger", row.ledger())
-        .param("inbox", row.inbox())
-        .param("deadLetter", row.deadLetter())
-        .param("others", row.others())
-        .update();
   }
 
   private String statusInBalance() {

@@ -301,7 +301,7 @@ class UpgradeIT {
     assertThat(email.required("nextActor").asString()).as("%s", email).isEqualTo("KABAR");
     assertThat(email.required("actions").valueStream())
         .map(JsonNode::asString)
-        .containsExactly("CORRECT_ADDRESS");
+        .startsWith("CORRECT_ADDRESS");
   }
 
   /** Unless its refusal matches the three in the archive, this email becomes a dead letter. */

@@ -69,7 +69,7 @@ class ActionController {
     } else {
       send.run();
     }
-    return histories.afterAction(order);
+    return histories.afterAction(order, operator);
   }
 
   @Operation(
@@ -87,12 +87,17 @@ class ActionController {
     String reason =
         requireNonNullElse(Problems.optionalReason(request.reason()), RedeliveryRequest.NO_REASON);
     String to = TypedAddress.optional(request.to());
+    boolean toCustomer = Boolean.TRUE.equals(request.toCustomer());
+    if (toCustomer && to != null) {
+      throw Problems.badRequest("toCustomer: omit to, because an email has one recipient");
+    }
     UUID aggregate = HistorySubject.of(order, orders).aggregateId();
     redeliveries.sendAgain(
         email,
         Boolean.TRUE.equals(request.acceptDuplicate()),
+        toCustomer,
         new RedeliveryRequest(aggregate, request.key(), to, operator.getName(), reason));
-    return histories.afterAction(order);
+    return histories.afterAction(order, operator);
   }
 
   @Operation(operationId = "confirmArrival", summary = "Close an unknown outcome as arrived")
@@ -109,7 +114,7 @@ class ActionController {
             ? order
             : HistorySubject.of(order, orders).aggregateId();
     arrivals.confirm(aggregate, email, operator.getName(), reason);
-    return histories.afterAction(order);
+    return histories.afterAction(order, operator);
   }
 
   @Operation(summary = "Correct an order's address for its unsent and later emails")
@@ -119,6 +124,6 @@ class ActionController {
       @RequestBody AddressCorrections.Request request,
       Principal operator) {
     corrections.correct(HistorySubject.of(order, orders), null, request, operator.getName());
-    return histories.afterAction(order);
+    return histories.afterAction(order, operator);
   }
 }

@@ -89,10 +89,7 @@ class AddressCorrections {
       problem.setDetail(NOTHING_RESENT + problem.getBody().getDetail());
       throw problem;
     } catch (OrderLookupFailed e) {
-      throw Problems.of(
-          HttpStatus.SERVICE_UNAVAILABLE,
-          "order-service-unavailable",
-          NOTHING_RESENT + "Repeat the request. " + e.getMessage());
+      throw SupportProblems.unavailable(NOTHING_RESENT + "Repeat the request.", e);
     }
   }
 

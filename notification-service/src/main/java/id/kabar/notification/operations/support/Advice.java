@@ -26,18 +26,26 @@ import org.jspecify.annotations.Nullable;
  */
 record Advice(String summary, List<EmailAction> actions) {
 
-  static Advice of(EmailFacts email) {
-    Situation situation = email.situation();
-    return new Advice(summary(situation, email), actions(situation, email));
+  static Advice of(EmailFacts email, boolean hasPreview) {
+    return new Advice(summary(email), actions(email, hasPreview));
   }
 
-  private static String summary(Situation situation, EmailFacts email) {
+  static String summary(EmailFacts email) {
+    Situation situation = email.situation();
+    if (situation == Situation.ERASED || (situation == Situation.DISCARDED && email.isErased())) {
+      return erased(email);
+    }
+    if ((situation == Situation.SENT || situation == Situation.DELIVERED)
+        && email.endedBeforeCorrection()) {
+      return "It was sent before the address was corrected, so it went to the old address.";
+    }
     if (situation == Situation.UNSUBSCRIBED) {
       return rejection(situation, email) + ".";
     }
     if (situation.isRejection() || situation == Situation.FAILED) {
       String obstacle = obstacle(email);
-      String failure = situation == Situation.FAILED ? failure(email) : rejection(situation, email);
+      String failure =
+          situation == Situation.FAILED ? failure(email) : lastRejection(situation, email);
       if (email.failedDomainAuthentication()) {
         failure =
             "The shop's domain failed authentication, so an operator must check its SPF, DKIM and DMARC records";
@@ -74,7 +82,11 @@ record Advice(String summary, List<EmailAction> actions) {
       case ARRIVED -> email.confirmedBy() + " confirmed that it arrived.";
       case COMPLAINED -> "It arrived, and the recipient marked it as spam.";
       case OUTCOME_UNKNOWN ->
-          doubt(email) + "; check with the " + recipient(email) + " or the email provider.";
+          doubt(email)
+              + (email.endedBeforeCorrection() ? ", and the address was corrected afterwards" : "")
+              + "; check with the "
+              + recipient(email)
+              + " or the email provider.";
       case ADDRESS_IN_DOUBT ->
           email.dataExpiredAt() != null
               ? "It was not sent, and it cannot be sent again because " + obstacle(email) + "."
@@ -87,17 +99,27 @@ record Advice(String summary, List<EmailAction> actions) {
                   .discardedRejection()
                   .map(
                       why ->
-                          rejection(why, email)
+                          lastRejection(why, email)
                               + "; the email was marked as handled, so nothing is left to do.")
                   .orElse("It was not delivered, and an operator decided that it need not be.");
       case EXPIRED -> "It expired before it could be sent; the shop must request a new email.";
       case EXPIRED_IN_DOUBT -> "It may have arrived, and is not sent again because it has expired.";
-      case ERASED -> "It was not sent, because the customer's data was erased.";
       default ->
           email.mayHaveArrived()
               ? "It may have arrived, but Kabar no longer records what became of it."
               : "It is too old: Kabar no longer records what became of it.";
     };
+  }
+
+  private static String erased(EmailFacts email) {
+    Situation failure = email.failureBeforeErasure().orElse(null);
+    if (failure == null) {
+      return "It was not sent, because the customer's data was erased.";
+    }
+    String outcome =
+        failure == Situation.OUTCOME_UNKNOWN ? "It may have arrived" : "It was not sent";
+    return (failure.isRejection() ? rejection(failure, email) : outcome)
+        + "; the customer's data was erased afterwards.";
   }
 
   private static String doubt(EmailFacts email) {
@@ -108,6 +130,12 @@ record Advice(String summary, List<EmailAction> actions) {
           "The shop sent its data again with other details, and the first email may have arrived";
       case null, default -> "It may have arrived";
     };
+  }
+
+  private static String lastRejection(Situation situation, EmailFacts email) {
+    return situation.concernsOneAddress() && email.wasCorrectedSince()
+        ? "It failed before the address was corrected"
+        : rejection(situation, email);
   }
 
   private static String rejection(Situation situation, EmailFacts email) {
@@ -151,9 +179,9 @@ record Advice(String summary, List<EmailAction> actions) {
       return "The mail server refused several recipients in the same words, so it may limit the shop's emails, or this address may be wrong; Kabar keeps trying for up to a day.";
     }
     boolean full =
-        email.records().attempts().reversed().stream()
-            .filter(each -> each.eventId().equals(email.id()))
+        email.attempts().reversed().stream()
             .limit(1)
+            .filter(each -> !email.wasCorrectedAfter(each.at()))
             .anyMatch(each -> each.situation() == Situation.MAILBOX_FULL);
     return delay == Delay.NEXT_ATTEMPT && full
         ? rejection(Situation.MAILBOX_FULL, email) + ", and Kabar will try again automatically."
@@ -169,6 +197,9 @@ record Advice(String summary, List<EmailAction> actions) {
     boolean redirected = Boolean.TRUE.equals(next.redirected());
     if (redirected && email.isForCustomer()) {
       return "Sent again to " + next.recipient() + ", an address for this email only.";
+    }
+    if (Objects.equals(next.redirected(), false) && email.isOneOffResendForCustomer()) {
+      return "Sent again to the customer's address.";
     }
     if (email.wasCorrectedBefore(requireNonNull(next.resentAt()))
         || (own.recipient() == null ? redirected : !own.recipient().equals(next.recipient()))) {
@@ -206,13 +237,23 @@ record Advice(String summary, List<EmailAction> actions) {
   }
 
   /** Without the event, it is unknown whether a better action than "Handled" exists. */
-  private static List<EmailAction> actions(Situation situation, EmailFacts email) {
+  private static List<EmailAction> actions(EmailFacts email, boolean hasPreview) {
+    Situation situation = email.situation();
     List<EmailAction> actions = new ArrayList<>(possible(situation, email));
+    if (email.isOneOffResendForCustomer() && RedeliveryPolicy.maySendToCustomer(email)) {
+      actions.add(EmailAction.SEND_TO_CUSTOMER);
+    }
     if (email.canBeHandled() && email.event() != null) {
       boolean onlyShopCanCorrect =
           suitable(situation, email).indexOf(EmailAction.CORRECT_ADDRESS) == 0
               && !actions.contains(EmailAction.CORRECT_ADDRESS);
       actions.add(onlyShopCanCorrect ? 0 : actions.size(), EmailAction.MARK_HANDLED);
+    }
+    if (hasPreview) {
+      actions.add(EmailAction.PREVIEW);
+    }
+    if (email.canBeDiscarded()) {
+      actions.add(EmailAction.DISCARD);
     }
     return List.copyOf(actions);
   }

@@ -4,6 +4,10 @@ package id.kabar.notification.operations.support;
 enum EmailAction {
   CORRECT_ADDRESS,
   SEND_AGAIN,
+  SEND_TO_CUSTOMER,
   CONFIRM_ARRIVED,
-  MARK_HANDLED
+  MARK_HANDLED,
+  PREVIEW,
+  /** Only for operators. */
+  DISCARD
 }

@@ -39,9 +39,11 @@ import org.jspecify.annotations.Nullable;
  * @param resendOf the email that it repeats
  * @param copyOf for the shop's copy: the customer's email
  * @param redirected whether it is a resend to a one-off address
+ * @param resentTo for a resend: its masked recipient
  * @param waitsFor null if nothing more is going to happen
  * @param label the situation in a few plain words
  * @param handled whether a person discarded it after the provider had rejected or bounced it
+ * @param beforeCorrection whether its situation concerns an address that was corrected afterwards
  * @param mayHaveArrived whether the provider may have accepted it, although none of its attempts is
  *     recorded as sent
  * @param summary one plain sentence
@@ -71,12 +73,14 @@ record EmailStatus(
     @Nullable UUID resendOf,
     @Nullable UUID copyOf,
     boolean redirected,
+    @Nullable String resentTo,
     @Nullable String waitsFor,
     Situation situation,
     String label,
     NextActor nextActor,
     boolean needsAttention,
     boolean handled,
+    boolean beforeCorrection,
     boolean mayHaveArrived,
     String summary,
     @Nullable Instant until,
@@ -86,7 +90,11 @@ record EmailStatus(
     @Nullable Instant rowAt) {
 
   static EmailStatus of(
-      EmailFacts email, EmailOrigins origins, DeadLetterSummaries summaries, boolean subjects) {
+      EmailFacts email,
+      EmailOrigins origins,
+      DeadLetterSummaries summaries,
+      Previews previews,
+      boolean subjects) {
     StoredEmail stored = email.stored();
     EmailOrigins.Origin origin =
         stored == null
@@ -94,7 +102,7 @@ record EmailStatus(
             : origins.of(stored.eventId(), stored.type());
     Progress now = email.progress();
     Situation situation = email.situation();
-    Advice advice = Advice.of(email);
+    Advice advice = Advice.of(email, previews.isAvailable(email));
     var message = origins.messageOf(email.event());
     var unknown = email.openDeadLetter().filter(_ -> situation == Situation.OUTCOME_UNKNOWN);
     return new EmailStatus(
@@ -119,12 +127,14 @@ record EmailStatus(
         stored == null ? null : stored.originalId(),
         stored == null ? null : stored.copyOf(),
         email.isRedirected(),
+        stored == null ? null : stored.recipient(),
         Waits.of(email),
         situation,
         Labels.of(situation),
         email.nextActor(),
         email.nextActor() == NextActor.PERSON,
         email.discardedRejection().isPresent(),
+        email.endedBeforeCorrection(),
         email.mayHaveArrived(),
         advice.summary(),
         now.until() == null || now.until().isBefore(email.readAt()) ? null : now.until(),

@@ -58,7 +58,7 @@ class HandledController {
     String reason = Problems.optionalReason(request == null ? null : request.reason());
     UUID aggregate = HistorySubject.of(order, orders).aggregateId();
     emails.mark(aggregate, email, operator.getName(), requireNonNullElse(reason, "handled"));
-    return histories.afterAction(order);
+    return histories.afterAction(order, operator);
   }
 
   @Operation(summary = "Delete a rejected email whose recipient is its only error")
@@ -75,7 +75,7 @@ class HandledController {
       throw switch (e.status()) {
         case 403 ->
             new OrderLookupFailed(
-                "Nothing was deleted. An operator must upgrade order-service, or grant notification-service the scope orders:correct.",
+                "notification-service lacks the scope orders:correct, so nothing was deleted",
                 false);
         case 404 ->
             Problems.of(

@@ -21,6 +21,8 @@ import id.kabar.notification.status.EmailStatuses;
 import id.kabar.notification.status.HistoryQueries;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.Situation;
+import id.kabar.notification.web.TechnicalCauses;
+import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,6 +47,7 @@ class Histories {
   private final OrderDirectory directory;
   private final EmailKinds kinds;
   private final DeadLetterSummaries summaries;
+  private final Previews previews;
 
   Histories(
       HistoryQueries queries,
@@ -52,18 +55,20 @@ class Histories {
       OrderService orders,
       OrderDirectory directory,
       EmailKinds kinds,
-      DeadLetterSummaries summaries) {
+      DeadLetterSummaries summaries,
+      Previews previews) {
     this.queries = queries;
     this.statuses = statuses;
     this.orders = orders;
     this.directory = directory;
     this.kinds = kinds;
     this.summaries = summaries;
+    this.previews = previews;
   }
 
   /** A role that may act on an email may see its subject. */
-  OrderHistory afterAction(UUID subjectId) {
-    return find(subjectId, false, true).orElseThrow();
+  OrderHistory afterAction(UUID subjectId, Principal account) {
+    return find(subjectId, false, true, account).orElseThrow();
   }
 
   /**
@@ -73,7 +78,8 @@ class Histories {
    * @param full whether to show addresses unmasked, and the names of files
    * @param subjects whether to show the subjects of messages
    */
-  Optional<OrderHistory> find(UUID subjectId, boolean full, boolean subjects) {
+  Optional<OrderHistory> find(UUID subjectId, boolean full, boolean subjects, Principal account) {
+    boolean causes = TechnicalCauses.areShownTo(account);
     HistorySubject subject = null;
     OrderActivity activity = OrderActivity.NONE;
     Map<UUID, List<AttachmentSummary>> attachments = new HashMap<>();
@@ -91,10 +97,10 @@ class Histories {
       note = subject.order() == null ? null : noteOn(subject.order(), activity.events());
       messages = directory.recipients(idsOfMessages(activity));
     } catch (OrderServiceException e) {
-      note = "Subjects cannot be shown: " + e.getMessage();
+      note = TechnicalCauses.explain("Subjects cannot be shown.", e.getMessage(), causes);
     } catch (OrderLookupFailed e) {
       unknown = subject == null && e.isPermanent();
-      note = "The history may be incomplete: " + e.getMessage();
+      note = TechnicalCauses.explain("The history may be incomplete.", e.getMessage(), causes);
     }
     UUID id = subject == null ? subjectId : subject.aggregateId();
     Order order = subject == null ? null : subject.order();
@@ -107,9 +113,9 @@ class Histories {
     var origins = new EmailOrigins(events, records, attachments, messages, kinds, full);
     List<EmailStatus> emails =
         statuses.facts(activity, records, attachments).stream()
-            .map(email -> EmailStatus.of(email, origins, summaries, subjects))
+            .map(email -> EmailStatus.of(email, origins, summaries, previews, subjects))
             .toList();
-    List<Step> steps = Timeline.of(order, activity, records, origins, emails);
+    List<Step> steps = Timeline.of(order, activity, records, origins, emails, causes);
     List<Wait> waits = waits(order, emails, records);
     String verdict =
         activity.rejectedReports().stream()
@@ -203,6 +209,9 @@ class Histories {
             + Timeline.nameOf(email.kind())
             + " "
             + (email.key() == null || email.message() ? "" : "'" + email.key() + "' ");
+    if (email.beforeCorrection() && email.situation().isSuccess()) {
+      return subject + "was sent before the address was corrected.";
+    }
     if (email.situation() == Situation.OUTCOME_UNKNOWN
         || email.situation() == Situation.EXPIRED_IN_DOUBT) {
       return subject + "may have arrived; check with the recipient or the provider.";

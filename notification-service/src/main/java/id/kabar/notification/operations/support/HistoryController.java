@@ -54,7 +54,7 @@ class HistoryController {
     }
     OrderHistory found =
         histories
-            .find(order, full, Problems.maySeeCustomerData(request))
+            .find(order, full, Problems.maySeeCustomerData(request), operator)
             .orElseThrow(
                 () ->
                     Problems.of(

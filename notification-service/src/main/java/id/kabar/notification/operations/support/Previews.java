@@ -19,14 +19,17 @@ import id.kabar.notification.orderservice.attachment.RequestAttachments;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.recovery.redelivery.Obstacle;
+import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.HistoryQueries;
 import id.kabar.notification.web.Problems;
+import id.kabar.notification.web.TechnicalCauses;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
@@ -47,6 +50,16 @@ class Previews {
     this.downloads = downloads;
   }
 
+  /** Renders nothing, because the page polls. The shop's copy would show the customer's email. */
+  boolean isAvailable(EmailFacts email) {
+    OrderEvent event = email.event();
+    return event != null
+        && !event.data().isEmpty() // order-service has not listed it
+        && obstacleIn(event) == null
+        && !(email.id() == null || email.isCopy() || email.isErased() || email.failedToRender())
+        && composer.hasTemplates(event.type(), event.stored());
+  }
+
   EmailPreview of(UUID aggregate, UUID emailId) {
     List<OrderEvent> events = orders.events(aggregate);
     OrderEvent event =
@@ -54,17 +67,9 @@ class Previews {
             .of(aggregate, events)
             .eventOf(emailId, events)
             .orElseThrow(() -> SupportProblems.of(Obstacle.NO_SUCH_EMAIL));
-    if (event.isSecret()) {
-      throw SupportProblems.of(Obstacle.SECRET);
-    }
-    if (event.stored().visibility() == Visibility.PRIVATE) {
-      throw SupportProblems.of(Obstacle.PRIVATE);
-    }
-    if (event.dataExpiredAt() != null) {
-      throw SupportProblems.of(Obstacle.CUSTOMER_DATA_EXPIRED);
-    }
-    if (event.isDataExpired() && !event.recipient().equals(OrderService.ERASED)) {
-      throw SupportProblems.of(Obstacle.DATA_EXPIRED);
+    Obstacle obstacle = obstacleIn(event);
+    if (obstacle != null) {
+      throw SupportProblems.of(obstacle);
     }
     byte[] data = orders.payloadOf(event);
     UUID eventId = requireNonNullElse(event.eventId(), emailId);
@@ -82,6 +87,22 @@ class Previews {
         Stream.concat(fixed, orders.attachments(event).stream()).toList(),
         event.stored().content() instanceof Content.Message,
         images(email, new RequestAttachments(eventId, event.attachmentCount())));
+  }
+
+  private static @Nullable Obstacle obstacleIn(OrderEvent event) {
+    if (event.isSecret()) {
+      return Obstacle.SECRET;
+    }
+    if (event.stored().visibility() == Visibility.PRIVATE) {
+      return Obstacle.PRIVATE;
+    }
+    if (event.dataExpiredAt() != null) {
+      return Obstacle.CUSTOMER_DATA_EXPIRED;
+    }
+    if (event.recipient().equals(OrderService.ERASED)) {
+      return Obstacle.ERASED;
+    }
+    return event.isDataExpired() ? Obstacle.DATA_EXPIRED : null;
   }
 
   /** Without the files that have expired, which the preview lists as such. */
@@ -109,17 +130,11 @@ class Previews {
 
   private Email render(Envelope event) {
     try {
-      return composer
-          .compose(event)
-          .orElseThrow(
-              () ->
-                  Problems.of(
-                      HttpStatus.CONFLICT,
-                      "customer-erased",
-                      "The customer was erased, so the email cannot be shown."));
+      return composer.compose(event).orElseThrow(() -> SupportProblems.of(Obstacle.ERASED));
     } catch (RenderFailed | UnreadableRecord e) {
-      throw Problems.of(
-          HttpStatus.CONFLICT, "render-failed", "Cannot render the email: " + e.getMessage());
+      throw TechnicalCauses.add(
+          Problems.of(HttpStatus.CONFLICT, "render-failed", "Kabar cannot render this email."),
+          e.getMessage());
     }
   }
 }

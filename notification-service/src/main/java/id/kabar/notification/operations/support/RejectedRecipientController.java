@@ -33,9 +33,8 @@ record RejectedRecipientController(OrderServiceClient client, AuditLog audit) {
         audit.addressShown(operator.getName(), null, "rejected report " + id);
       }
       return recipient;
-    } catch (OrderServiceException loggedByTheClient) {
-      throw new OrderLookupFailed(
-          "The address cannot be read now. Try again later, or ask an operator.", false);
+    } catch (OrderServiceException e) {
+      throw new OrderLookupFailed(e.getMessage(), false);
     }
   }
 }

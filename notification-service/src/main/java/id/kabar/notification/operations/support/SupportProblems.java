@@ -5,6 +5,7 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.recovery.redelivery.Obstacle;
 import id.kabar.notification.recovery.redelivery.RedeliveryRejected;
 import id.kabar.notification.web.Problems;
+import id.kabar.notification.web.TechnicalCauses;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
@@ -45,14 +46,19 @@ class SupportProblems {
 
   @ExceptionHandler
   ProblemDetail orderServiceFailed(OrderLookupFailed e) {
-    String why = String.valueOf(e.getMessage());
     return e.isPermanent()
-        ? Problems.detail(HttpStatus.NOT_FOUND, "no-such-order", why)
-        : Problems.detail(HttpStatus.SERVICE_UNAVAILABLE, "order-service-unavailable", why);
+        ? Problems.detail(HttpStatus.NOT_FOUND, "no-such-order", String.valueOf(e.getMessage()))
+        : unavailable("Kabar cannot access its orders now.", e).getBody();
+  }
+
+  static ErrorResponseException unavailable(String sentence, OrderLookupFailed cause) {
+    return TechnicalCauses.add(
+        Problems.of(HttpStatus.SERVICE_UNAVAILABLE, "order-service-unavailable", sentence),
+        cause.getMessage());
   }
 
   static ErrorResponseException of(RedeliveryRejected e) {
-    return of(e.obstacle(), e.email().map(email -> " " + Advice.of(email).summary()).orElse(""));
+    return of(e.obstacle(), e.email().map(email -> " " + Advice.summary(email)).orElse(""));
   }
 
   static ErrorResponseException of(Obstacle obstacle) {
@@ -71,7 +77,7 @@ class SupportProblems {
               "not-paid",
               "The order has no receipt to resend: it is not paid, or was recorded without one. Name another email of it.");
       case ERASED ->
-          conflict("customer-erased", "The customer was erased, so no email can be sent.");
+          conflict("customer-erased", "The customer was erased, so no email can be shown or sent.");
       case SECRET ->
           conflict(
               "secret-email",
@@ -87,15 +93,15 @@ class SupportProblems {
       case CUSTOMER_DATA_EXPIRED ->
           conflict(
               "customer-data-expired",
-              "The customer's data has expired (orders.personal-data.retention), so this email cannot be shown or sent again, even after a correction. The shop can request a new email.");
+              "The customer's data has expired, so this email cannot be shown or sent again, even after a correction. The shop can request a new email.");
       case DATA_EXPIRED ->
           conflict(
               "data-expired",
-              "The data of this email has expired (orders.emails.retention; for a message, orders.attachments.retention), so it cannot be rendered. The shop must request it again with a new key.");
+              "The data of this email has expired, so it cannot be rendered. The shop must request it again with a new key.");
       case ATTACHMENTS_EXPIRED ->
           conflict(
               "attachment-expired",
-              "The attachments of this email have expired (orders.attachments.retention), and it is never sent without them. The shop must request a new email with the files.");
+              "The attachments of this email have expired, and it is never sent without them. The shop must request a new email with the files.");
       case COPY_NOT_RESENDABLE ->
           Problems.badRequest(
               "email: the shop's copy cannot be resent or sent to another address; replay its dead letter if it failed");
@@ -119,6 +125,8 @@ class SupportProblems {
           conflict(
               "recipient-unknown",
               "This email went to an address that Kabar has stored only masked. Enter the address again.");
+      case NOT_FOR_CUSTOMER ->
+          Problems.badRequest("toCustomer: this email is not for an order's customer");
       case MAY_HAVE_ARRIVED ->
           conflict(
               "may-have-arrived",
@@ -128,11 +136,13 @@ class SupportProblems {
       case JUST_SENT_AGAIN ->
           tooOften("This email was sent again less than a minute ago. Check its history first.");
       case ORDER_LIMIT ->
-          tooOften(
-              "Emails of this order or key were sent again as often as notification.resend.per-order allows.");
+          TechnicalCauses.add(
+              tooOften("Too many emails of this order or key were sent again."),
+              "the limit notification.resend.per-order");
       case HOURLY_LIMIT ->
-          tooOften(
-              "As many emails were sent again in the last hour as notification.resend.per-hour allows.");
+          TechnicalCauses.add(
+              tooOften("Too many emails were sent again in the last hour."),
+              "the limit notification.resend.per-hour");
       case OUTCOME_KNOWN ->
           conflict("outcome-not-unknown", "There is no unknown outcome to close." + summary);
       case NOT_REJECTED ->

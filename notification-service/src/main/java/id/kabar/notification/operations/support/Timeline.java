@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.operations.support.list.Labels;
+import id.kabar.notification.operations.support.list.OpenReport;
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -30,23 +31,28 @@ import org.jspecify.annotations.Nullable;
 final class Timeline {
 
   private final EmailOrigins origins;
+  private final boolean causes;
   private final List<Step> steps = new ArrayList<>();
 
-  private Timeline(EmailOrigins origins) {
+  private Timeline(EmailOrigins origins, boolean causes) {
     this.origins = origins;
+    this.causes = causes;
   }
 
   /**
    * Builds the steps; {@code order} is null for a standalone email, and while order-service is
    * unavailable.
+   *
+   * @param causes whether to include texts that may name an exception, a path or a setting
    */
   static List<Step> of(
       @Nullable Order order,
       OrderActivity activity,
       OrderRecords records,
       EmailOrigins origins,
-      List<EmailStatus> emails) {
-    var timeline = new Timeline(origins);
+      List<EmailStatus> emails,
+      boolean causes) {
+    var timeline = new Timeline(origins, causes);
     if (order != null) {
       timeline.steps.addAll(OrderSteps.of(order, activity));
     }
@@ -118,8 +124,8 @@ final class Timeline {
         report.kind()
             + " request"
             + suffix(" ", report.reference())
-            + " rejected: "
-            + report.detail(),
+            + " rejected"
+            + cause(report.detail()),
         null,
         "rejection "
             + report.id()
@@ -127,7 +133,7 @@ final class Timeline {
             + report.status()
             + ", attempts: "
             + report.attempts(),
-        "Kabar rejected the " + report.kind() + " data from the shop, so no email was sent for it");
+        "Kabar rejected a request. " + OpenReport.summary(report));
   }
 
   private void loss(OrderRecords.Loss loss) {
@@ -189,21 +195,23 @@ final class Timeline {
             + suffix(", provider ", email.provider()),
         "Accepted by the email provider");
     for (String warning : requireNonNullElse(email.warnings(), "").lines().toList()) {
-      add(email.sentAt(), "WARNING", "warning: " + warning, id, null, "Warning: " + warning);
+      String plain =
+          causes ? "Warning: " + warning : "Sent with a warning that an operator can read";
+      add(email.sentAt(), "WARNING", "warning" + cause(warning), id, null, plain);
     }
     if (email.senderReplaced()) {
       String text = "sender replaced: the shop's application used an address that is not allowed";
       String fix = "to keep it, an operator adds it to email.allowed-senders";
-      add(email.sentAt(), "SENDER_REPLACED", text, id, fix, null);
+      add(email.sentAt(), "SENDER_REPLACED", text, id, causes ? fix : null, null);
     }
     add(email.expiredAt(), "EXPIRED", name + " expired", id, null, "Expired");
     add(
         email.erasedAt(),
         "ERASED",
-        name + " not sent: the customer was erased",
+        name + " closed: the customer was erased",
         id,
         null,
-        "Not sent: the customer's data was erased");
+        "Closed, because the customer's data was erased");
   }
 
   private void attempt(OrderRecords.Attempt attempt) {
@@ -211,8 +219,8 @@ final class Timeline {
     String text =
         "attempt "
             + attempt.number()
-            + (situation == Situation.OUTCOME_UNKNOWN ? ", outcome unknown: " : " failed: ")
-            + attempt.detail();
+            + (situation == Situation.OUTCOME_UNKNOWN ? ", outcome unknown" : " failed")
+            + reply(attempt.cause(), attempt.detail());
     add(
         attempt.at(),
         "FAILED",
@@ -280,7 +288,11 @@ final class Timeline {
     add(
         at,
         "GIVEN_UP",
-        "dead letter " + deadLetter.id() + ", " + deadLetter.cause() + ": " + deadLetter.detail(),
+        "dead letter "
+            + deadLetter.id()
+            + ", "
+            + deadLetter.cause()
+            + reply(deadLetter.cause(), deadLetter.detail()),
         deadLetter.eventId(),
         null,
         plain(deadLetter));
@@ -363,6 +375,18 @@ final class Timeline {
     if (at != null) {
       steps.add(new Step(at, step, text, email, detail, plain));
     }
+  }
+
+  /** Every role gets what the provider has said about the recipient. */
+  private String reply(Cause cause, String detail) {
+    Situation meaning = Situation.ofFailure(cause, detail);
+    return cause.isReported() || (meaning.isRejection() && meaning != Situation.UNDELIVERED)
+        ? ": " + detail
+        : cause(detail);
+  }
+
+  private String cause(String text) {
+    return causes ? ": " + text : "";
   }
 
   private static String suffix(String separator, @Nullable String text) {

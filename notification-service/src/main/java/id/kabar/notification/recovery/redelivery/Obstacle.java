@@ -30,6 +30,7 @@ public enum Obstacle {
   UNWANTED,
   /** It went to a one-off address, which is stored only masked. */
   RECIPIENT_UNKNOWN,
+  NOT_FOR_CUSTOMER,
   MAY_HAVE_ARRIVED,
   KEY_TAKEN,
   JUST_SENT_AGAIN,

@@ -53,16 +53,25 @@ public class Redeliveries {
         emails -> email != null && stopRetriesAtOldAddress(named(emails, email), request),
         emails ->
             carryOut(
-                email == null ? receipt(emails) : named(emails, email), Intent.RESEND, request));
+                email == null ? receipt(emails) : named(emails, email),
+                Intent.RESEND,
+                request.to(),
+                request));
   }
 
-  public void sendAgain(UUID email, boolean acceptDuplicate, RedeliveryRequest request) {
+  /** With {@code toCustomer}, it goes to the customer, even if it went to a one-off address. */
+  public void sendAgain(
+      UUID email, boolean acceptDuplicate, boolean toCustomer, RedeliveryRequest request) {
     Intent intent = acceptDuplicate ? Intent.SEND_AGAIN_DESPITE_DOUBT : Intent.SEND_AGAIN;
     locked.withEvents(
         request.order(),
         email,
         emails -> stopRetriesAtOldAddress(LockedEmails.find(emails, email), request),
-        emails -> carryOut(LockedEmails.find(emails, email), intent, request));
+        emails -> {
+          EmailFacts found = LockedEmails.find(emails, email);
+          String to = toCustomer ? RedeliveryPolicy.customersAddress(found) : request.to();
+          carryOut(found, intent, to, request);
+        });
   }
 
   /** A new address replaces the one that is being retried after a shared refusal. */
@@ -76,12 +85,13 @@ public class Redeliveries {
         email.records().emailsAbout(event).stream().map(StoredEmail::eventId).toList());
   }
 
-  private void carryOut(EmailFacts email, Intent intent, RedeliveryRequest request) {
+  private void carryOut(
+      EmailFacts email, Intent intent, @Nullable String to, RedeliveryRequest request) {
     if (limits.wasCarriedOut(email, request.key())) {
       return;
     }
     limits.requireUnusedKey(request.key());
-    switch (RedeliveryPolicy.decide(email, intent, request.to())) {
+    switch (RedeliveryPolicy.decide(email, intent, to)) {
       case Decision.Reject(Obstacle obstacle) -> throw new RedeliveryRejected(obstacle, email);
       case Decision.Replay(DeadLetter deadLetter) -> {
         limits.requireCapacity(request.order(), List.of(requireNonNull(email.stored())));

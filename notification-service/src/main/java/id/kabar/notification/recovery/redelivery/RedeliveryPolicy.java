@@ -76,6 +76,21 @@ public final class RedeliveryPolicy {
         : null;
   }
 
+  /** Whether "Send again" to the customer's address would be accepted after a confirmation. */
+  public static boolean maySendToCustomer(EmailFacts email) {
+    return decide(email, Intent.SEND_AGAIN_DESPITE_DOUBT, customersAddress(email))
+        instanceof Decision.SendNew;
+  }
+
+  static String customersAddress(EmailFacts email) {
+    OrderEvent event = email.event();
+    if (event == null || !event.isForCustomer()) {
+      throw new RedeliveryRejected(
+          event == null ? Obstacle.NO_SUCH_EMAIL : Obstacle.NOT_FOR_CUSTOMER);
+    }
+    return event.recipient();
+  }
+
   /**
    * What an operator's replay is rejected for; null if nothing. It needs no event, so it also works
    * while order-service is unavailable.

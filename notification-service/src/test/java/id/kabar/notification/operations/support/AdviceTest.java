@@ -92,7 +92,7 @@ class AdviceTest {
       String actions) {
     EmailFacts email = email(state, cause, String.valueOf(detail), circumstance);
 
-    Advice advice = Advice.of(email);
+    Advice advice = Advice.of(email, false);
 
     assertThat(email.situation()).isEqualTo(situation);
     assertThat(advice.summary()).contains(words).matches(ONE_PLAIN_SENTENCE);

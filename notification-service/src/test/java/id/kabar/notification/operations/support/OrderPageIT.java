@@ -179,6 +179,97 @@ class OrderPageIT extends ServiceWithWebhooks {
     assertThat(ORDERS.correctionsOf(order)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "send-again, will be sent again to siti@neu.example",
+    "correct-address, corrected to siti@neu.example. 1 email will be sent again"
+  })
+  void dialogKeepsItsAddressAfterALostResponse(String action, String notice) throws IOException {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    report("g" + event, "bounced", messageOf(event));
+    jdbc.sql("update dead_letter set detail = 'General' where event_id = ?").param(event).update();
+    open("#/orders/" + order, "agent");
+    browser.run(
+        """
+        const send = fetch;
+        window.fetch = async (url, options) => {
+          const response = await send(url, options);
+          if (options.method !== 'POST') return response;
+          window.fetch = send;
+          throw new TypeError('Failed to fetch');
+        };
+        """);
+    browser.click("#emails ." + action);
+    if (action.equals("correct-address")) {
+      ORDERS.showsCorrection(order, "siti@neu.example");
+    }
+    browser.find("#act-to").sendKeys("siti@neu.example", Keys.ENTER);
+    browser.find("#act-problem:not([hidden])");
+
+    browser.find("#act-to").sendKeys(".com");
+
+    assertThat(browser.find("#act-to").getDomProperty("value")).isEqualTo("siti@neu.example");
+    assertThat(browser.text("#act-problem")).contains("address is locked");
+    browser.assertAccessible("locked-address");
+    browser.click("#act-do");
+    browser.shows("#notice", notice);
+    assertThat(one(Integer.class, "select count(*) from resend")).isOne();
+    browser.click("#order-correct");
+    assertThat(browser.find("#act-to").getDomProperty("readOnly")).isEqualTo("false");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "delivered, Sent before the address was corrected, false",
+    "bounced, Failed before the address was corrected, true"
+  })
+  void emailIsNotPairedWithALaterAddress(String outcome, String badge, boolean highlighted) {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    report("g" + event, outcome, messageOf(event));
+    ORDERS.showsCorrection(order, "joko@neu.example");
+    ORDERS.directory().corrected(order, "joko@neu.example", Instant.now());
+
+    open("#/orders/" + order, "agent");
+    browser.find("#emails .send-again");
+    assertThat(browser.text("#emails .badge")).isEqualTo(badge);
+    assertThat(browser.isVisible("#emails .main")).isEqualTo(highlighted);
+
+    browser.click("#back");
+    browser.shows("#row-" + event, badge);
+    browser.find("#query").sendKeys("INV/" + order);
+    browser.shows("#matches", badge);
+    assertThat(browser.text("#matches")).contains("s***@pelanggan").doesNotContain("neu.example");
+  }
+
+  @Test
+  void oneOffResendIsFoundWithItsOwnAddressAndOffersTheCustomers() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    UUID resend = UUID.randomUUID();
+    operator()
+        .post(
+            "/orders/" + order + "/emails",
+            Map.of("key", resend, "to", "kantor@kerja.example", "reason", "for the office"));
+    awaitSent(resend);
+    report("g" + resend, "bounced", messageOf(resend));
+    jdbc.sql("update resend set at = at - interval '2 minutes'").update();
+    open("#/?q=INV%2F" + order, "agent");
+
+    browser.shows("#matches", "Address does not exist");
+    assertThat(browser.text("#matches")).contains("k***@kerja.example").doesNotContain("pelanggan");
+
+    browser.click("#matches a");
+    browser.click("#email-" + resend + " .send-to-customer:not(.main)");
+    assertThat(browser.text("#act-text")).contains("s***@pelanggan.example");
+    assertThat(browser.isVisible("#act-to")).isFalse();
+    browser.click("#act-do");
+
+    browser.shows("#notice", "sent again to s***@pelanggan.example");
+    browser.shows("#emails > :nth-child(3) .summary", "accepted");
+  }
+
   @Test
   void prunedEmailThatMayHaveArrivedIsSentAgainAfterTheWarning() {
     UUID order = orderWithUnknownOutcome();
@@ -205,7 +296,7 @@ class OrderPageIT extends ServiceWithWebhooks {
     ORDERS.showsErasure(order);
 
     eventually().until(() -> !browser.text("#order").contains(OrderPaidRecords.ADDRESS));
-    assertThat(browser.isVisible("#order-correct, #order-full")).isFalse();
+    assertThat(browser.isVisible("#order-correct, #order-full, #emails .preview")).isFalse();
   }
 
   @Test

@@ -33,7 +33,12 @@ class OrderStepsTest {
 
     assertThat(
             Timeline.of(
-                order, activity, mock(OrderRecords.class), mock(EmailOrigins.class), List.of()))
+                order,
+                activity,
+                mock(OrderRecords.class),
+                mock(EmailOrigins.class),
+                List.of(),
+                true))
         .map(step -> step.at() + " " + step.plain())
         .containsExactly(
             "2026-12-01T00:00:00Z Order placed",

@@ -211,7 +211,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
         "The customer has unsubscribed, so the email provider did not send it.",
         "MARK_HANDLED");
     handled(receipt).expect(200);
-    assertThat(advice(receipt).required("actions")).isEmpty();
+    assertThat(advice(receipt).required("actions")).hasToString("[\"PREVIEW\"]");
   }
 
   @Test
@@ -225,7 +225,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
         .update();
 
     assertThat(correct().expect(429).text())
-        .contains("nothing was sent again", "per-hour")
+        .contains("nothing was sent again", "in the last hour")
         .doesNotContain("resent");
     assertThat(resendsOfOrder()).isZero();
 
@@ -357,6 +357,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
         "ADDRESS_UNKNOWN",
         "This address does not exist.",
         "CORRECT_ADDRESS",
+        "SEND_TO_CUSTOMER",
         "MARK_HANDLED");
     assertThat(advice(redirected).required("redirected").asBoolean()).isTrue();
   }
@@ -451,7 +452,8 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertThat(resendsOfOrder()).isZero();
     assertThat(advice(invoice.eventId).path("summary").asString())
         .contains("attachments have expired");
-    assertThat(advice(invoice.eventId).path("actions")).hasToString("[\"MARK_HANDLED\"]");
+    assertThat(advice(invoice.eventId).path("actions"))
+        .hasToString("[\"MARK_HANDLED\",\"PREVIEW\"]");
     assertThat(sendAgain(invoice.eventId, UUID.randomUUID(), "").expect(409).text())
         .contains("attachment-expired");
   }
@@ -553,6 +555,95 @@ class SupportActionsIT extends ServiceWithWebhooks {
       assertThat(deadLetterOf(email)).startsWith("OPEN");
       operator().post("/dead-letters/" + idOf(email) + "/discard", Map.of("reason", "test"));
     }
+  }
+
+  @Test
+  void sentencesNameTheOldAddressAfterACorrection() {
+    sentReceipt();
+    UUID unknown = unknown(request(ADDRESS));
+    UUID closed = rejected(request(ADDRESS), "No such user");
+    handled(closed).expect(200);
+    GivenRequestedEmail invoice = request(ADDRESS);
+    bounce(sent(invoice), NO_SUCH_USER);
+    invoice.attach("invoice.csv", false);
+    ORDERS.requested(invoice);
+    UUID warehouse = sent(request(GivenRequestedEmail.WAREHOUSE));
+
+    ORDERS.showsCorrection(order, RIGHT);
+
+    assertThat(List.of(receipt, unknown, closed, invoice.eventId, warehouse))
+        .map(this::summaryOf)
+        .containsExactly(
+            "It was sent before the address was corrected, so it went to the old address.",
+            "It may have arrived, and the address was corrected afterwards; check with the customer or the email provider.",
+            "It failed before the address was corrected; the email was marked as handled, so nothing is left to do.",
+            "It failed before the address was corrected, and it cannot be sent again because its attachments have expired; the shop must request a new email.",
+            "The email provider accepted it, and Kabar knows of neither a delivery nor a problem.");
+    arrived(unknown).expect(200);
+  }
+
+  @Test
+  void erasedEmailSaysWhatHappenedBeforeTheErasure() {
+    UUID bounced = bounce(sentReceipt(), NO_SUCH_USER);
+    UUID unknown = unknown(request(ADDRESS));
+    UUID rejected = rejected(request(ADDRESS), "No such user");
+    suspendSending();
+    UUID waiting = publish(request(ADDRESS));
+    eventually().until(() -> advice(waiting).path("summary").asString().contains("unavailable"));
+
+    ORDERS.showsErasure(order);
+    ORDERS.erased(order, receipt);
+    eventually().until(() -> deadLetterOf(bounced).startsWith("DISCARDED"));
+    activateSending();
+
+    for (UUID email : List.of(unknown, rejected, waiting)) {
+      eventually().until(() -> advice(email).path("state").asString().equals("ERASED"));
+    }
+    assertThat(List.of(bounced, unknown, rejected, waiting))
+        .map(this::summaryOf)
+        .containsExactly(
+            "This address does not exist; the customer's data was erased afterwards.",
+            "It may have arrived; the customer's data was erased afterwards.",
+            "This address does not exist; the customer's data was erased afterwards.",
+            "It was not sent, because the customer's data was erased.");
+    assertThat(plainSteps(unknown)).noneMatch(step -> step.startsWith("Not sent"));
+    assertThat(get("/orders/" + order).path("verdict").asString()).doesNotContain("not sent");
+  }
+
+  @Test
+  void oneOffResendIsSentToTheCustomerOnceBySeveralPeople() throws Exception {
+    sendAgain(sentReceipt(), UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
+    UUID oneOff = awaited(replacementOf(receipt));
+    jdbc.sql("update resend set at = at - interval '2 minutes'").update();
+    String toCustomer = ",\"toCustomer\":true";
+
+    assertThat(inParallel(3, () -> sendAgain(oneOff, UUID.randomUUID(), toCustomer).status()))
+        .containsExactlyInAnyOrder(200, 409, 409);
+
+    assertThat(bodyOf(awaited(replacementOf(oneOff)))).contains(ADDRESS).doesNotContain("kantor");
+    assertAdvice(oneOff, "REPLACED", "Sent again to the customer's address.");
+    assertThat(sendAgain(receipt, UUID.randomUUID(), toCustomer).expect(409).text())
+        .contains("already-sent-again");
+    UUID warehouse = sent(request(GivenRequestedEmail.WAREHOUSE));
+    assertThat(sendAgain(warehouse, UUID.randomUUID(), toCustomer).expect(400).text())
+        .contains("not for an order's customer");
+    assertThat(
+            sendAgain(oneOff, UUID.randomUUID(), toCustomer + ",\"to\":\"a@b.example\"")
+                .expect(400)
+                .text())
+        .contains("omit to");
+  }
+
+  @Test
+  void emailWhoseTemplateHasFailedOffersNoPreview() {
+    rejectedReceipt();
+    assertThat(advice(receipt).path("actions").toString()).contains("PREVIEW");
+
+    jdbc.sql("update dead_letter set reason = 'TEMPLATE_FAILED' where event_id = ?")
+        .param(receipt)
+        .update();
+
+    assertThat(advice(receipt).path("actions").toString()).doesNotContain("PREVIEW");
   }
 
   @Test
@@ -687,11 +778,17 @@ class SupportActionsIT extends ServiceWithWebhooks {
         .orElseThrow();
   }
 
+  private String summaryOf(UUID email) {
+    return advice(email).required("summary").asString();
+  }
+
+  /** {@link OfferedActionsIT} covers the preview. */
   private void assertAdvice(UUID email, String situation, String summary, String... actions) {
     JsonNode advice = advice(email);
     assertThat(advice.path("situation").asString()).isEqualTo(situation);
     assertThat(advice.path("summary").asString()).isEqualTo(summary);
     assertThat(advice.path("actions").valueStream().map(JsonNode::asString))
+        .filteredOn(action -> !action.equals("PREVIEW"))
         .containsExactly(actions);
     assertThat(situations.of(List.of(email)).get(email).situation()).hasToString(situation);
   }

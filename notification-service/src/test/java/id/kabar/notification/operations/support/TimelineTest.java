@@ -50,7 +50,7 @@ class TimelineTest {
   }
 
   private Stream<String> plainSteps() {
-    return Timeline.of(null, OrderActivity.NONE, records, mock(EmailOrigins.class), List.of())
+    return Timeline.of(null, OrderActivity.NONE, records, mock(EmailOrigins.class), List.of(), true)
         .stream()
         .map(Step::plain);
   }

@@ -38,7 +38,7 @@ final class Matches {
         + "\n    "
         + Order.time(match, "at")
         + "  "
-        + match.at("/latest/recipient").stringValueOpt().orElse(text(match, "recipient"))
+        + latest.path("recipient").stringValueOpt().orElse(text(match, "recipient"))
         + Emails.origin(latest)
         + (latest.isObject() ? "  " + text(latest, "label") : "")
         + (latest.hasNonNull("subject")

@@ -405,7 +405,9 @@ public final class Order implements Runnable {
   /** The state says enough about an earlier email that was sent or delivered. */
   private static void printSummary(JsonNode email, boolean last, Map<String, String> labels) {
     if (email.hasNonNull("summary")
-        && (last || !List.of("SENT", "DELIVERED").contains(text(email, "situation")))) {
+        && (last
+            || email.path("beforeCorrection").asBoolean(false)
+            || !List.of("SENT", "DELIVERED").contains(text(email, "situation")))) {
       String until =
           email.hasNonNull("until") ? " Waiting until " + time(email, "until") + "." : "";
       Terminal.info(

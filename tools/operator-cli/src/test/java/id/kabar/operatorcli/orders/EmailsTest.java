@@ -111,6 +111,19 @@ class EmailsTest {
   }
 
   @Test
+  void searchShowsTheAddressThatTheStateIsAbout() throws IOException {
+    String found =
+        """
+        {"matches":[{"id":"o-1","orderNumber":"7","recipient":"j***@example.com","at":"2026-12-01T00:00:00Z",
+                     "mostUrgent":{"label":"Sent","recipient":"j***@exampel.com","beforeCorrection":true}}]}
+        """;
+    try (var deployment = new FakeDeployment(found)) {
+      assertThat(deployment.kabar("emails", "joko").output())
+          .contains("j***@exampel.com (old address)  Sent");
+    }
+  }
+
+  @Test
   void searchRejectsAFilter() throws IOException {
     try (var deployment = new FakeDeployment(PAGE)) {
       assertThat(deployment.kabar("emails", "rina", "--attention").errors())

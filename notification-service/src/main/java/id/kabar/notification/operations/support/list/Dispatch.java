@@ -39,4 +39,14 @@ record Dispatch(
     }
     return resentTo != null ? resentTo : MaskedAddress.of(address);
   }
+
+  /** Whether it went to the order's customer, whose address was corrected afterwards. */
+  boolean precedesCorrection(@Nullable OrderRecipient order, @Nullable EmailRecipient request) {
+    return order != null
+        && addressedAt != null
+        && copyOf == null
+        && resentTo == null
+        && (request == null || request.toCustomer())
+        && order.formerAddresses().stream().anyMatch(it -> addressedAt.isBefore(it.until()));
+  }
 }

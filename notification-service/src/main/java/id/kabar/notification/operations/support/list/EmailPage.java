@@ -36,6 +36,7 @@ public record EmailPage(
    * @param subject of a message, if the caller may see it
    * @param recipient masked; null if it was erased or is not known
    * @param handled whether a person discarded it after the provider had rejected or bounced it
+   * @param beforeCorrection whether its situation concerns an address that was corrected afterwards
    * @param copy whether it is the shop's copy
    */
   public record ListedEmail(
@@ -56,6 +57,7 @@ public record EmailPage(
       NextActor nextActor,
       boolean needsAttention,
       boolean handled,
+      boolean beforeCorrection,
       boolean copy,
       boolean ccOrBcc,
       boolean resend) {}

@@ -151,6 +151,7 @@ public class EmailRows {
         selected.nextActor(),
         selected.nextActor() == NextActor.PERSON,
         selected.handled(),
+        selected.situation().concernsOneAddress() && dispatch.precedesCorrection(order, request),
         copy,
         !copy && request != null && request.ccOrBcc(),
         dispatch.resend());

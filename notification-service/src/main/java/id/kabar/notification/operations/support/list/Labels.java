@@ -47,7 +47,7 @@ public final class Labels {
       case MISSING -> "was lost before it was queued, and is being recovered";
       case DISCARDED -> "was discarded by an operator";
       case EXPIRED -> "expired before it could be sent";
-      case ERASED -> "was not sent because the customer was erased";
+      case ERASED -> "was closed because the customer was erased";
       case PRUNED -> "is older than the retained history";
     };
   }

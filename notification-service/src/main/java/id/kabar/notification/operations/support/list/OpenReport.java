@@ -4,6 +4,7 @@ import id.kabar.notification.orderservice.RejectedReport;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * A rejected report, as support staff see it.
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail order-service's reason, for the shop's developers
  * @param canBeHandled whether support may dismiss it
  */
-record OpenReport(
+public record OpenReport(
     long id,
     String kind,
     @Nullable UUID orderId,
@@ -39,7 +40,7 @@ record OpenReport(
         report.wrongRecipient());
   }
 
-  private static String summary(RejectedReport report) {
+  public static String summary(RejectedReport report) {
     if (report.kind().equals("email")
         && report.status() == 400
         && report.errors().contains(new RejectedReport.Fault("to"))) {
@@ -62,8 +63,21 @@ record OpenReport(
         };
     String effect =
         report.kind().equals("correction")
-            ? ", so the address was not changed."
-            : ", so no email was sent for it.";
-    return subject + fault + effect + " Ask the shop's developers to correct it.";
+            ? ", so the address was not changed. "
+            : ", so no email was sent for it. ";
+    return subject
+        + switch (StringUtils.getFilename(report.type())) {
+          case "customer-data-expired" ->
+              " after the customer's data had expired"
+                  + effect
+                  + "Unless the customer has asked for an erasure, correct the order's address, even to the same one; the shop must then repeat its request.";
+          case "customer-erased" ->
+              " after the customer was erased" + effect + "An operator can dismiss this entry.";
+          case "address-in-doubt" ->
+              " after a correction of the order's address had failed"
+                  + effect
+                  + "Correct the order's address, even to the same one; an operator must then retry the request.";
+          case null, default -> fault + effect + "Ask the shop's developers to correct it.";
+        };
   }
 }

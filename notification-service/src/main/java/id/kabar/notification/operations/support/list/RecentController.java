@@ -1,6 +1,7 @@
 package id.kabar.notification.operations.support.list;
 
 import id.kabar.notification.web.Problems;
+import id.kabar.notification.web.TechnicalCauses;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -44,7 +45,8 @@ class RecentController {
         EmailFilter.read(state, kind, since, until, nextActor, attention, refused),
         after.isEmpty() ? null : Position.parse(after),
         limit,
-        Problems.maySeeCustomerData(request));
+        Problems.maySeeCustomerData(request),
+        TechnicalCauses.areShownTo(request.getUserPrincipal()));
   }
 
   @Operation(operationId = "countAttention", summary = "Count what a person must act on")

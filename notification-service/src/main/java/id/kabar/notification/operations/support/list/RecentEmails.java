@@ -6,6 +6,7 @@ import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RejectedReports;
 import id.kabar.notification.web.Problems;
+import id.kabar.notification.web.TechnicalCauses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +38,8 @@ class RecentEmails {
     this.kinds = kinds;
   }
 
-  EmailPage page(EmailFilter filter, @Nullable Position after, int limit, boolean subjects) {
+  EmailPage page(
+      EmailFilter filter, @Nullable Position after, int limit, boolean subjects, boolean causes) {
     List<String> stored = candidates.storedTypes();
     Set<String> names = new TreeSet<>(kinds.names());
     List<String> storedKinds = stored.stream().map(kinds::nameOf).distinct().sorted().toList();
@@ -56,11 +58,13 @@ class RecentEmails {
       notes.add("Older emails have not been checked yet. The next page continues with them.");
     }
     if (found.failure() != null) {
-      notes.add("Order numbers and recipients cannot be shown: " + found.failure() + ".");
+      notes.add(
+          TechnicalCauses.explain(
+              "Order numbers and recipients cannot be shown.", found.failure() + ".", causes));
     }
     List<OpenReport> reports = null;
     if (filter.nextActor() == NextActor.PERSON && after == null) {
-      reports = rejectedReports(notes);
+      reports = rejectedReports(notes, causes);
       if (candidates.hasUnreadableRecords()) {
         notes.add(
             "Some events could not be read, so their emails may not be listed. An operator must resolve their dead letters.");
@@ -84,7 +88,7 @@ class RecentEmails {
     return Stream.concat(kinds.typesOf(kind), Stream.of(kind)).toList();
   }
 
-  private List<OpenReport> rejectedReports(List<String> notes) {
+  private List<OpenReport> rejectedReports(List<String> notes, boolean causes) {
     try {
       RejectedReports open = orders.rejectedReports();
       if (open.open() > open.reports().size()) {
@@ -97,7 +101,9 @@ class RecentEmails {
       }
       return open.reports().stream().map(OpenReport::of).toList();
     } catch (OrderServiceException e) {
-      notes.add("Rejected requests cannot be shown: " + e.getMessage() + ".");
+      notes.add(
+          TechnicalCauses.explain(
+              "Rejected requests cannot be shown.", e.getMessage() + ".", causes));
       return List.of();
     }
   }

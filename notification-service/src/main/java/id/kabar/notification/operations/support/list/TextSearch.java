@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import id.kabar.notification.operations.support.list.EmailPage.ListedEmail;
 import id.kabar.notification.operations.support.list.FoundRows.Found;
 import id.kabar.notification.orderservice.OrderDirectory;
+import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.web.MaskedAddress;
 import id.kabar.notification.web.Problems;
@@ -17,7 +18,6 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.web.ErrorResponseException;
@@ -139,12 +139,7 @@ class TextSearch {
     try {
       return orders.search(text, partialAddresses);
     } catch (OrderServiceException e) {
-      throw e.status() == 400
-          ? invalid()
-          : Problems.of(
-              HttpStatus.SERVICE_UNAVAILABLE,
-              "order-service-unavailable",
-              "Search is unavailable: " + e.getMessage());
+      throw e.status() == 400 ? invalid() : new OrderLookupFailed(e.getMessage(), false);
     }
   }
 

@@ -412,6 +412,29 @@ class EmailListPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void searchForTheStartOfAnAddressSaysThatRejectedRequestsNeedAllOfIt() {
+    open("");
+
+    browser.find("#query").sendKeys("nobod");
+
+    browser.shows("#search-status", "Nothing matches");
+    assertThat(browser.text("#search-status"))
+        .contains("rejected is found only by its whole address");
+  }
+
+  @Test
+  void onlyAnOperatorSeesOrderServicesReasonForARejection() {
+    ORDERS.rejected("INV/405");
+    open("#/?attention=1");
+    browser.shows("#report-list", "INV/405");
+    assertThat(browser.isVisible("#report-list details")).isFalse();
+
+    browser.run("document.body.dataset.role = 'OPERATOR'");
+
+    assertThat(browser.isVisible("#report-list details")).isTrue();
+  }
+
+  @Test
   void onlyAnOperatorLearnsOfTheSettingForPrivateSubjects() {
     UUID message = sentMessage(null, "message", "Your code");
     open("");
