@@ -79,7 +79,7 @@ export function sendAgain(order, email, address = 'optional', action = 'Send aga
     warning: mayHaveArrived ? 'I accept that the recipient may get it twice' : undefined,
     run: async ({ reason, to }) => {
       const after = await postWithAddress(`${pathOf(order, email)}/send-again`, { key, reason, to, toCustomer, acceptDuplicate: mayHaveArrived });
-      return to ?? after.emails.find(each => each.id === key)?.resentTo ?? 'the same address';
+      return to ?? after.emails.find(each => each.id === key)?.resentTo ?? 'its recipient';
     },
     done: recipient => announce(`The email will be sent again to ${recipient}.`),
   });

@@ -52,7 +52,7 @@ export function emailCard(order, email) {
   const steps = order.steps.filter(step => email.id && step.email === email.id);
   const title = link(emailName(order, email), orderUrl(order.orderId, email.id));
   title.id = `title-${id}`;
-  const facts = [email.otherRecipient && !email.resendOf && !email.copyOf && `To ${email.otherRecipient}`, email.redirected && `To ${email.resentTo}`,
+  const facts = [email.otherRecipient && !email.resendOf && !email.copyOf && `To ${email.otherRecipient}`, email.redirected && email.resentTo && `To ${email.resentTo}`,
     attachmentsOf(email.attachments), (email.secret || email.private) && `${email.secret ? 'Secret' : 'Private'}: only the recipient sees its content`,
     ...logClues(isSupport() ? { messageId: email.messageId } : email)].filter(Boolean).join(' · ');
   const deadLetter = email.deadLetter && element('span', '', element('span', 'support-only', String(email.deadLetter)),

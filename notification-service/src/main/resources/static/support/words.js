@@ -61,7 +61,7 @@ export function amountOf({ totalAmount, currency }) {
 export const corrections = order => order.steps.filter(step => step.step === 'ADDRESS_CORRECTED').length;
 
 /** @param {Order} order */
-export const resends = order => order.emails.filter(email => email.resentTo).length;
+export const resends = order => order.steps.filter(step => step.step === 'SENT_AGAIN').length;
 
 /**
  * Returns a name that is unique within the order. An email that was sent again is named after its original.

@@ -96,7 +96,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
         const responses = {
           '/flow': { state: 'DELAYED', causes: [{ code: 'OUTBOX_LATE', problem: 'Late', detail: '', fix: '' }] },
           '/reconciliation': { state: 'FAILING', balance: { unpublished: 7, unread: 2 }, shopOutbox: { problem: 'denied', waiting: 0 } },
-          '/provider': { waiting: 1, pending: { emails: 5, oldestMillis: 110000 } },
+          '/provider': { waiting: 1, refused: 0, pending: { emails: 5, oldestMillis: 110000 } },
           '/emails/attention': { emails: 3 },
         };
         window.fetch = async url => Response.json(responses[url.slice(origin.length)] ?? null);

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param originalId the event whose content it has
  * @param resentTo the masked recipient of a resend, unless it is known to follow its event
  * @param addressedAt when it was sent or last attempted; null if it is still to be sent
+ * @param endedAt when it was sent, or else last became a dead letter
  */
 record Dispatch(
     UUID eventId,
@@ -21,7 +22,8 @@ record Dispatch(
     UUID originalId,
     boolean resend,
     @Nullable String resentTo,
-    @Nullable Instant addressedAt) {
+    @Nullable Instant addressedAt,
+    @Nullable Instant endedAt) {
 
   /** Masked. Null if it was erased, and if order-service cannot confirm that it was not. */
   @Nullable String recipient(@Nullable OrderRecipient order, @Nullable EmailRecipient request) {
@@ -43,10 +45,10 @@ record Dispatch(
   /** Whether it went to the order's customer, whose address was corrected afterwards. */
   boolean precedesCorrection(@Nullable OrderRecipient order, @Nullable EmailRecipient request) {
     return order != null
-        && addressedAt != null
+        && endedAt != null
         && copyOf == null
         && resentTo == null
         && (request == null || request.toCustomer())
-        && order.formerAddresses().stream().anyMatch(it -> addressedAt.isBefore(it.until()));
+        && order.formerAddresses().stream().anyMatch(it -> endedAt.isBefore(it.until()));
   }
 }

@@ -225,6 +225,21 @@ class RecentEmailsIT extends RunningService {
   }
 
   @Test
+  void onlyAnEmailThatEndedAtTheOldAddressIsMarkedAsBeforeTheCorrection() {
+    UUID sent = email("SENT", null, null);
+    UUID attemptedAgain = email("UNSENT", "OPEN OUTCOME_UNKNOWN", null);
+    update(attemptedAgain, "update processed_event set unknown_since = :at where event_id = :id");
+    resend(UUID.randomUUID(), email("SENT", null, null));
+    ORDERS.directory().corrected(order, "right@new.example", hour.plusMillis(3500));
+    email("SENT", null, null);
+
+    assertThat(page("").get("emails"))
+        .filteredOn(row -> row.get("beforeCorrection").asBoolean())
+        .extracting(RecentEmailsIT::id)
+        .containsExactly(sent);
+  }
+
+  @Test
   void listsEmailsWithANoteWhileOrderServiceIsUnavailable() {
     UUID bounced = email("SENT", "OPEN BOUNCED", "BOUNCED");
     ORDERS.directory().fails();
