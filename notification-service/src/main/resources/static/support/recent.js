@@ -17,7 +17,10 @@ const PAGE_SIZE = 50;
 const POINTER_REST_MILLIS = 2000;
 
 /** @type {Record<string, number>} */
-const PERIOD_HOURS = { hour: 1, day: 24, week: 7 * 24, month: 30 * 24 };
+const PERIOD_HOURS = { hour: 1, day: 24 };
+
+/** Calendar days, as in the chart. @type {Record<string, string>} */
+const PERIOD_DAYS = { week: '7', month: '30' };
 
 const state = typedById('filter-state', HTMLSelectElement);
 const kind = typedById('filter-kind', HTMLSelectElement);
@@ -76,7 +79,7 @@ function query() {
   const [since = '', until = ''] = filter.period.includes('/') ? filter.period.split('/') : [];
   const parameters = {
     ...stateParameters(), kind: filter.kind, after: filter.after, limit: String(PAGE_SIZE),
-    since: hours ? new Date(Date.now() - hours * 3600000).toISOString() : since, until,
+    since: hours ? new Date(Date.now() - hours * 3600000).toISOString() : since, until, days: PERIOD_DAYS[filter.period],
   };
   return new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
 }
@@ -138,7 +141,7 @@ export async function loadRecent(get, background) {
     /** @type {EmailPage} */
     const page = await get('/emails?' + query());
     if (request !== latestRequest) return;
-    offerKinds(page.storedKinds ?? page.kinds);
+    offerKinds(page.storedKinds);
     const hasLinks = !byId('table').hidden || !byId('reports').hidden;
     if (!awaited && shownReports !== null && hasLinks && mayBeInUse()) offerPage(page);
     else showPage(page);
@@ -147,7 +150,7 @@ export async function loadRecent(get, background) {
   } catch (problem) {
     if (request !== latestRequest) return;
     if (shownReports !== null) throw problem; // the list stays, marked as out of date
-    showPage({ emails: [], kinds: [] });
+    showPage({ emails: [], storedKinds: [] });
     shownReports = null;
     byId('empty-text').textContent = `The emails could not be loaded: ${messageOf(problem)}`;
     if (awaited) byId('list-status').textContent = byId('empty-text').textContent;
@@ -158,7 +161,7 @@ export async function loadRecent(get, background) {
 
 /** @param {Get} get */
 export async function loadAttentionCount(get) {
-  /** @type {{ emails: number, rejectedReports: number | null, refused?: number }} */
+  /** @type {{ emails: number, rejectedReports: number | null, refused: number }} */
   const { emails, rejectedReports, refused } = await get('/emails/attention');
   showRefused(refused);
   const count = emails + (rejectedReports ?? 0);

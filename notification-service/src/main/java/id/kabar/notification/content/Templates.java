@@ -78,7 +78,7 @@ public class Templates implements Diagnostic {
   private volatile @Nullable String unreadable;
 
   Templates(EmailKinds kinds, Branding branding, CopyRecipients copies, EmailSettings settings) {
-    this.builtIn = new BuiltInTemplates(kinds.replaced());
+    this.builtIn = new BuiltInTemplates();
     this.branding = branding;
     this.copies = copies;
     for (EmailKind kind : kinds.all()) {
@@ -181,6 +181,10 @@ public class Templates implements Diagnostic {
 
   private Selection selectLoaded(@Nullable String brand, String kind, @Nullable Locale requested) {
     Brand from = loaded(brand);
+    Optional<String> undecodable = from.catalog().encodingError(kind, requested);
+    if (undecodable.isPresent()) {
+      throw waiting(kind, undecodable.get());
+    }
     EmailTemplate template =
         from.catalog()
             .select(kind, requested)

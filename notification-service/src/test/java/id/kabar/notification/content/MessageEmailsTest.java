@@ -12,7 +12,6 @@ import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.ParsedEvent;
-import id.kabar.notification.event.RequestForm;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.attachment.Downloads;
@@ -163,10 +162,7 @@ class MessageEmailsTest {
   void rejectedNameOrReplyAddressGivesWayToTheConfiguredOnes() {
     given("'subject': 'a', 'text': 'a', 'fromName': 'Ani', 'replyTo': 'ani.@example.com'");
 
-    var second =
-        composer()
-            .compose(ParsedEvent.of(event()), new RequestForm(SenderForm.CONFIGURED, false))
-            .orElseThrow();
+    var second = composer().compose(ParsedEvent.of(event()), SenderForm.CONFIGURED).orElseThrow();
 
     assertThat(compose(event()).replyTo()).isEqualTo("\"ani.\"@example.com");
     assertThat(composer().senderFallback(ParsedEvent.of(event()), compose(event())))

@@ -117,7 +117,7 @@ class KabarScriptIT {
   @CsvSource({
     "logs kafka, 3, `docker compose logs SERVICE`",
     "scale outbox-relay=4, 3, --scale SERVICE=COUNT`",
-    "unfreeze kafka, 3, `docker compose unpause SERVICE`",
+    "thaw kafka, 3, `docker compose unpause SERVICE`",
     "down, 0, `docker compose down`",
     "--data other kill kafka, 3, No stack is running in"
   })
@@ -491,11 +491,16 @@ class KabarScriptIT {
     Path checkout = checkout("Päckchen für 東京");
     takeBuilt(checkout);
 
-    Run version = run(checkout, Map.of("LC_ALL", "C", "LANG", "C"), "./kabar --version");
+    for (var locale :
+        List.of(
+            Map.of("LC_ALL", "C", "LANG", "C"),
+            Map.of("LC_ALL", "", "LANG", "C.UTF-8", "LC_TIME", "xx_XX.UTF-8"))) {
+      Run version = run(checkout, locale, "./kabar --version");
 
-    assertThat(version.output())
-        .matches("kabar \\d+\\.\\d+\\.\\S+ \\(commit ([0-9a-f]{40}|unknown)\\)\n");
-    assertThat(version.code()).isZero();
+      assertThat(version.output())
+          .matches("kabar \\d+\\.\\d+\\.\\S+ \\(commit ([0-9a-f]{40}|unknown)\\)\n");
+      assertThat(version.code()).isZero();
+    }
   }
 
   @Test

@@ -1,8 +1,8 @@
 package id.kabar.notification.content.templates;
 
+import id.kabar.support.configuration.TemplateRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -25,20 +25,15 @@ public final class BuiltInTemplates {
   private final Map<String, TemplateFile> kinds = new TreeMap<>();
   private final Map<String, TemplateFile> translations = new TreeMap<>();
 
-  /**
-   * Reads {@code email/} from every jar on the classpath.
-   *
-   * @param replaced the built-in kinds whose names custom kinds have taken
-   */
-  public BuiltInTemplates(Set<String> replaced) {
+  /** Reads {@code email/} from every jar on the classpath. */
+  public BuiltInTemplates() {
     try {
       for (Resource resource :
           new PathMatchingResourcePatternResolver().getResources("classpath*:" + ROOT + "**")) {
         String url = resource.getURL().toString();
         String path = url.substring(url.lastIndexOf("/" + ROOT) + 1 + ROOT.length());
-        if ((TemplateFolder.isTemplate(path)
-                || (path.startsWith(LANGUAGES) && path.endsWith(".properties")))
-            && replaced.stream().noneMatch(kind -> path.contains("/" + kind + "/"))) {
+        if (TemplateRules.isTemplate(path)
+            || (path.startsWith(LANGUAGES) && path.endsWith(".properties"))) {
           add(path, resource.getContentAsByteArray());
         }
       }
@@ -48,7 +43,7 @@ public final class BuiltInTemplates {
   }
 
   private void add(String path, byte[] content) {
-    var file = new TemplateFile("classpath:" + ROOT + path, "", ByteBuffer.wrap(content), null);
+    var file = TemplateFile.of("classpath:" + ROOT + path, content);
     if (path.startsWith(KINDS)) {
       kinds.put(path.substring(KINDS.length()), file);
     } else if (path.startsWith(LANGUAGES)) {

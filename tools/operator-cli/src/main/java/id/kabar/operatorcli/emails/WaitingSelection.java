@@ -22,12 +22,10 @@ final class WaitingSelection extends OperatorCall.Request {
   @Option(names = "--kind", description = "Discard the emails of this kind, such as low-stock.")
   @Nullable String kind;
 
-  /** Version 0.7.0 rejects this field. A retry without it would discard other customers' emails. */
   @Option(
       names = "--to",
       paramLabel = "ADDRESS",
-      description =
-          "Only the emails to this whole address; needs notification-service 0.8.0 or later.")
+      description = "Only the emails to this whole address.")
   @Nullable String to;
 
   @Option(
@@ -70,13 +68,13 @@ final class WaitingSelection extends OperatorCall.Request {
     while (!dryRun
         && count(batch, "remaining") > 0
         && count(batch, "inFlight") + count(batch, "remaining") < count(batch, "matched")) {
-      until = Instant.parse(total.required("newest").asString()).plus(1, ChronoUnit.MICROS);
+      until = afterNewest(total);
       batch = service.post(PATH, this);
       total
           .put("discarded", count(total, "discarded") + count(batch, "discarded"))
           .put("inFlight", count(batch, "inFlight"))
           .put("remaining", count(batch, "remaining"))
-          .put("pendingDeadLetters", batch.path("pendingDeadLetters").asLong(0));
+          .put("pendingDeadLetters", count(batch, "pendingDeadLetters"));
     }
     return total;
   }
@@ -90,6 +88,7 @@ final class WaitingSelection extends OperatorCall.Request {
       Terminal.info(
           "Would discard %s, queued from %s to %s.",
           matched, text(result, "oldest"), text(result, "newest"));
+      Terminal.info("To exclude later emails, use --until %s", afterNewest(result));
     } else {
       Terminal.info("Discarded %s of %s.", count(result, "discarded"), matched);
       if (count(result, "discarded") < matched) {
@@ -102,12 +101,16 @@ final class WaitingSelection extends OperatorCall.Request {
           "Emails that stay queued, because their events have no address to compare: %s. Discard those by event id.",
           count(result, "withoutAddress"));
     }
-    long deadLetters = result.path("pendingDeadLetters").asLong(0); // 0.8.0 omits it
+    long deadLetters = count(result, "pendingDeadLetters");
     if (deadLetters > 0) {
       Terminal.caution(
           "Dead letters of any kind that remain and will be sent automatically: %s. Keep sending paused, find the unwanted ones with `./kabar dead-letters list --state OPEN`, and discard those by id.",
           deadLetters);
     }
+  }
+
+  private static Instant afterNewest(JsonNode result) {
+    return Instant.parse(result.required("newest").asString()).plus(1, ChronoUnit.MICROS);
   }
 
   private static long count(JsonNode result, String field) {

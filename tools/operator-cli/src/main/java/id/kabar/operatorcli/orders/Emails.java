@@ -49,7 +49,7 @@ public final class Emails implements Runnable {
     @Option(
         names = "--refused",
         description =
-            "List only emails that are retried after a refusal that several recipients got; needs notification-service 0.9.0 or later.")
+            "List only emails that are retried after a refusal that several recipients got.")
     @Nullable Boolean refused;
 
     @Option(
@@ -141,7 +141,8 @@ public final class Emails implements Runnable {
       return " (copy)";
     }
     return (email.path("ccOrBcc").asBoolean(false) ? " (Cc or Bcc)" : "")
-        + (email.path("resend").asBoolean(false) ? " (resent)" : "");
+        + (email.path("resend").asBoolean(false) ? " (resent)" : "")
+        + (email.path("beforeCorrection").asBoolean(false) ? " (old address)" : "");
   }
 
   /** A shortened number would not lead to the history, so the id takes its place. */

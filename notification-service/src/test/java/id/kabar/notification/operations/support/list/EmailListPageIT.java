@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 import tools.jackson.databind.JsonNode;
@@ -365,6 +367,27 @@ class EmailListPageIT extends ServiceWithWebhooks {
     browser.assertAccessible("day");
   }
 
+  @ParameterizedTest
+  @CsvSource({"week, 7", "month, 30"})
+  void periodOfDaysListsTheDaysThatTheChartCounts(String period, int days) {
+    UUID first = records().paid();
+    UUID before = records().paid();
+    awaitSent(first);
+    awaitSent(before);
+    String since = get("/emails/daily").at("/days/" + (30 - days) + "/since").asString();
+    String move =
+        "update processed_event set received_at = cast(? as timestamptz) - cast(? as interval), type = ? where event_id = ?";
+    String type = "id.kabar.OrderRefunded.v1"; // keeps both on the first page
+    jdbc.sql(move).params(since, "0", type, first).update();
+    jdbc.sql(move).params(since, "1 ms", type, before).update();
+
+    open("#/?kind=refund&period=" + period);
+
+    browser.shows("#row-" + first, "Sent");
+    browser.shows("#days-total", "Last " + days + " days");
+    assertThat(browser.isVisible("#row-" + before)).isFalse();
+  }
+
   @Test
   void filterOffersOnlyTheKindsThatAreStored() {
     awaitSent(records().paid());
@@ -409,6 +432,29 @@ class EmailListPageIT extends ServiceWithWebhooks {
     assertThat(browser.find("#search-status").getText())
         .startsWith("Kabar rejected the shop’s request")
         .contains("at another domain");
+  }
+
+  @Test
+  void searchForTheStartOfAnAddressSaysThatRejectedRequestsNeedAllOfIt() {
+    open("");
+
+    browser.find("#query").sendKeys("nobod");
+
+    browser.shows("#search-status", "Nothing matches");
+    assertThat(browser.text("#search-status"))
+        .contains("rejected is found only by its whole address");
+  }
+
+  @Test
+  void onlyAnOperatorSeesOrderServicesReasonForARejection() {
+    ORDERS.rejected("INV/405");
+    open("#/?attention=1");
+    browser.shows("#report-list", "INV/405");
+    assertThat(browser.isVisible("#report-list details")).isFalse();
+
+    browser.run("document.body.dataset.role = 'OPERATOR'");
+
+    assertThat(browser.isVisible("#report-list details")).isTrue();
   }
 
   @Test
