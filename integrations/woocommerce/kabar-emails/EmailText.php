@@ -64,7 +64,7 @@ final class EmailText
             'failed' => __('Not delivered: it bounced, or the provider dropped it.', 'kabar-emails') . " $stale",
             'attention' => self::reason($reason) . " $stale",
             'discarded' => __('Discarded in Kabar, or expired.', 'kabar-emails'),
-            'erased' => __("Not sent: the customer's data was erased.", 'kabar-emails'),
+            'erased' => __("The customer's data was erased, so Kabar has stopped trying.", 'kabar-emails'),
             default => __('Its outcome is unknown here. Look it up on the support page.', 'kabar-emails'),
         });
     }

@@ -104,9 +104,7 @@ public class EmailComposer {
         : templates.usableKinds(brand).contains(kind);
   }
 
-  /**
-   * As {@link #compose(ParsedEvent, SenderForm)}, for a preview, whose address may be in doubt.
-   */
+  /** As {@link #compose(ParsedEvent, SenderForm)}, for a preview, whose address may be in doubt. */
   public Optional<Email> compose(Envelope envelope) {
     return compose(ParsedEvent.of(envelope), SenderForm.OWN, false)
         .map(DerivedBodies.CONVERTER::forStaff);

@@ -10,6 +10,7 @@ import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.BounceReason;
+import id.kabar.notification.provider.bounces.MailboxAction;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
 import java.time.Instant;
@@ -127,6 +128,11 @@ public record EmailFacts(
 
   public boolean wasDelayed() {
     return hasReport("DELAYED");
+  }
+
+  public boolean hasBounceMessage(MailboxAction action) {
+    return records.reports().stream()
+        .anyMatch(each -> each.eventId().equals(id()) && action.isOfReport(each.id()));
   }
 
   private boolean hasReport(String kind) {

@@ -65,6 +65,7 @@ public record OrderRecords(
    * @param standingFailure whether it reports a failure that no delivery has followed
    */
   public record Report(
+      String id,
       UUID eventId,
       Instant at,
       String kind,

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.provider.bounces.MailboxAction;
 import id.kabar.notification.recovery.redelivery.Obstacle;
 import id.kabar.notification.recovery.redelivery.RedeliveryPolicy;
 import id.kabar.notification.status.Delay;
@@ -26,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 record Advice(String summary, List<EmailAction> actions) {
 
-  static Advice of(EmailFacts email, boolean hasPreview) {
-    return new Advice(summary(email), actions(email, hasPreview));
+  static Advice of(EmailFacts email, boolean hasPreview, boolean seesBounces) {
+    return new Advice(summary(email, seesBounces), actions(email, hasPreview));
   }
 
-  static String summary(EmailFacts email) {
+  static String summary(EmailFacts email, boolean seesBounces) {
     Situation situation = email.situation();
     if (situation == Situation.ERASED || (situation == Situation.DISCARDED && email.isErased())) {
       return erased(email);
@@ -74,10 +75,7 @@ record Advice(String summary, List<EmailAction> actions) {
       case WAITING -> waiting(email);
       case TEMPLATES_MISSING ->
           "Its kind or brand is misspelt or has no working templates; it is sent as soon as the shop adds them.";
-      case SENT ->
-          email.wasDelayed()
-              ? "It is delayed and the email provider keeps trying, so sending it again may deliver it twice."
-              : "The email provider accepted it, and Kabar knows of neither a delivery nor a problem.";
+      case SENT -> sent(email, seesBounces);
       case DELIVERED -> "It was delivered to the recipient's mail server.";
       case ARRIVED -> email.confirmedBy() + " confirmed that it arrived.";
       case COMPLAINED -> "It arrived, and the recipient marked it as spam.";
@@ -120,6 +118,23 @@ record Advice(String summary, List<EmailAction> actions) {
         failure == Situation.OUTCOME_UNKNOWN ? "It may have arrived" : "It was not sent";
     return (failure.isRejection() ? rejection(failure, email) : outcome)
         + "; the customer's data was erased afterwards.";
+  }
+
+  private static String sent(EmailFacts email, boolean seesBounces) {
+    if (email.hasBounceMessage(MailboxAction.FORWARDED)) {
+      return "It was forwarded to another address and failed there, so it may have arrived or not; check with the "
+          + recipient(email)
+          + ".";
+    }
+    if (email.hasBounceMessage(MailboxAction.DELAYED)) {
+      return "It was delayed and may have arrived since, so sending it again may deliver it twice.";
+    }
+    if (email.wasDelayed()) {
+      return "It is delayed and the email provider keeps trying, so sending it again may deliver it twice.";
+    }
+    return seesBounces
+        ? "The email provider accepted it, and Kabar knows of neither a delivery nor a problem."
+        : "The email provider accepted it, but Kabar is not set up to see bounces, so a wrong address would not be shown here.";
   }
 
   private static String doubt(EmailFacts email) {

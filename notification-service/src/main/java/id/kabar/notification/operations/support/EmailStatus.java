@@ -9,6 +9,7 @@ import id.kabar.notification.operations.support.deadletters.DeadLetterSummaries;
 import id.kabar.notification.operations.support.list.Labels;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
+import id.kabar.notification.recovery.webhooks.BounceSources;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.Progress;
@@ -94,6 +95,7 @@ record EmailStatus(
       EmailOrigins origins,
       DeadLetterSummaries summaries,
       Previews previews,
+      BounceSources bounces,
       boolean subjects) {
     StoredEmail stored = email.stored();
     EmailOrigins.Origin origin =
@@ -102,7 +104,9 @@ record EmailStatus(
             : origins.of(stored.eventId(), stored.type());
     Progress now = email.progress();
     Situation situation = email.situation();
-    Advice advice = Advice.of(email, previews.isAvailable(email));
+    Advice advice =
+        Advice.of(
+            email, previews.isAvailable(email), stored != null && bounces.cover(stored.provider()));
     var message = origins.messageOf(email.event());
     var unknown = email.openDeadLetter().filter(_ -> situation == Situation.OUTCOME_UNKNOWN);
     return new EmailStatus(

@@ -16,6 +16,7 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RequestedEmail;
+import id.kabar.notification.recovery.webhooks.BounceSources;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.EmailStatuses;
 import id.kabar.notification.status.HistoryQueries;
@@ -48,6 +49,7 @@ class Histories {
   private final EmailKinds kinds;
   private final DeadLetterSummaries summaries;
   private final Previews previews;
+  private final BounceSources bounces;
 
   Histories(
       HistoryQueries queries,
@@ -56,7 +58,8 @@ class Histories {
       OrderDirectory directory,
       EmailKinds kinds,
       DeadLetterSummaries summaries,
-      Previews previews) {
+      Previews previews,
+      BounceSources bounces) {
     this.queries = queries;
     this.statuses = statuses;
     this.orders = orders;
@@ -64,6 +67,7 @@ class Histories {
     this.kinds = kinds;
     this.summaries = summaries;
     this.previews = previews;
+    this.bounces = bounces;
   }
 
   /** A role that may act on an email may see its subject. */
@@ -113,7 +117,7 @@ class Histories {
     var origins = new EmailOrigins(events, records, attachments, messages, kinds, full);
     List<EmailStatus> emails =
         statuses.facts(activity, records, attachments).stream()
-            .map(email -> EmailStatus.of(email, origins, summaries, previews, subjects))
+            .map(email -> EmailStatus.of(email, origins, summaries, previews, bounces, subjects))
             .toList();
     List<Step> steps = Timeline.of(order, activity, records, origins, emails, causes);
     List<Wait> waits = waits(order, emails, records);

@@ -58,7 +58,7 @@ class SupportProblems {
   }
 
   static ErrorResponseException of(RedeliveryRejected e) {
-    return of(e.obstacle(), e.email().map(email -> " " + Advice.summary(email)).orElse(""));
+    return of(e.obstacle(), e.email().map(email -> " " + Advice.summary(email, true)).orElse(""));
   }
 
   static ErrorResponseException of(Obstacle obstacle) {

@@ -10,6 +10,7 @@ import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.RejectedReport;
+import id.kabar.notification.provider.bounces.MailboxAction;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
@@ -247,7 +248,10 @@ final class Timeline {
   private static @Nullable String plain(OrderRecords.Report report) {
     String detail = requireNonNullElse(report.detail(), "");
     return switch (report.kind()) {
-      case "DELAYED" -> "Delayed; the email provider keeps trying";
+      case "DELAYED" ->
+          MailboxAction.DELAYED.isOfReport(report.id())
+              ? "Delayed; it may have arrived since"
+              : "Delayed; the email provider keeps trying";
       case "DELIVERED" -> "Delivered";
       case "BOUNCED" -> plain(Situation.ofFailure(Cause.BOUNCED, detail));
       case "FAILED" -> plain(Situation.ofFailure(Cause.NOT_SENT_BY_PROVIDER, detail));
@@ -262,7 +266,12 @@ final class Timeline {
     String detail = suffix(": ", report.detail());
     String text = report.kind().toLowerCase(Locale.ROOT) + detail;
     switch (report.kind()) {
-      case "ACCEPTED" -> {} // the email has that step already
+      case "ACCEPTED" -> { // the email has the step of its acceptance already
+        if (MailboxAction.FORWARDED.isOfReport(report.id())) {
+          String plain = "Failed at an address to which it was forwarded";
+          add(at, "FORWARDED", "forwarded" + detail, id, null, plain);
+        }
+      }
       case "FAILED" -> add(at, "NOT_SENT", "not delivered" + detail, id, null, plain(report));
       default -> add(at, report.kind(), text, id, null, plain(report));
     }

@@ -77,6 +77,9 @@ class AdviceTest {
           DELIVERED   |                      |                   | complaint    | COMPLAINED      | as spam             | []
           SENT        |                      |                   | copy         | SENT            | accepted            | []
           SENT        |                      |                   | delay        | SENT            | keeps trying        | [SEND_AGAIN]
+          SENT        |                      |                   | DELAYED      | SENT            | may have arrived    | [SEND_AGAIN]
+          SENT        |                      |                   | FORWARDED    | SENT            | may have arrived    | [SEND_AGAIN]
+          SENT        |                      |                   | no reports   | SENT            | would not be shown  | [SEND_AGAIN]
           DELIVERED   |                      |                   | delay        | DELIVERED       | was delivered       | [SEND_AGAIN]
           ERASED      |                      |                   | none         | ERASED          | erased              | []
           PRUNED      |                      |                   | none         | PRUNED          | too old             | [SEND_AGAIN]
@@ -92,7 +95,7 @@ class AdviceTest {
       String actions) {
     EmailFacts email = email(state, cause, String.valueOf(detail), circumstance);
 
-    Advice advice = Advice.of(email, false);
+    Advice advice = Advice.of(email, false, !circumstance.equals("no reports"));
 
     assertThat(email.situation()).isEqualTo(situation);
     assertThat(advice.summary()).contains(words).matches(ONE_PLAIN_SENTENCE);
@@ -171,8 +174,21 @@ class AdviceTest {
                         : detail.equals("in doubt") ? FailureReason.ADDRESS_IN_DOUBT : null,
                     retried ? NextActor.KABAR : NextActor.PERSON));
     List<OrderRecords.Report> reports =
-        Stream.ofNullable(Map.of("complaint", "COMPLAINED", "delay", "DELAYED").get(circumstance))
-            .map(kind -> new OrderRecords.Report(ID, AT, kind, null, AT, false, false))
+        Stream.ofNullable(
+                Map.of(
+                        "complaint",
+                        "COMPLAINED",
+                        "delay",
+                        "DELAYED",
+                        "DELAYED",
+                        "DELAYED",
+                        "FORWARDED",
+                        "ACCEPTED")
+                    .get(circumstance))
+            .map(
+                kind ->
+                    new OrderRecords.Report(
+                        "mailbox:" + circumstance + ":1", ID, AT, kind, null, AT, false, false))
             .toList();
     var data =
         JsonMapper.shared()
