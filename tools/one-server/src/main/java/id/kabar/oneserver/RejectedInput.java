@@ -8,6 +8,7 @@ import id.kabar.support.configuration.TemplateRules;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
 final class RejectedInput {
 
   private static final Pattern IMPORTED = Pattern.compile("/[^,;]+\\.properties(?=\\s*([,;]|$))");
-  private static final Pattern NO_TEMPLATE = Pattern.compile("(^|/)(\\.|attachments/)");
 
   /** As in brands/NAME/LANGUAGE/KIND/FILE. */
   private static final int MAX_DEPTH = 5;
@@ -74,7 +74,11 @@ final class RejectedInput {
             .toList();
     for (Path file : files) {
       var properties = new Properties();
-      properties.load(new StringReader(read(file)));
+      try {
+        properties.load(new StringReader(Files.readString(file).replaceFirst("^\ufeff", "")));
+      } catch (CharacterCodingException notUtf8) {
+        fixes.add(saveAsUtf8(file));
+      }
       properties.forEach(
           (name, value) -> check(name.toString(), value.toString(), file.toString()));
     }
@@ -82,13 +86,25 @@ final class RejectedInput {
 
   private void checkTemplates(ServiceSettings settings) throws IOException {
     Path root = settings.mounted(settings.get("EMAIL_TEMPLATES")).orElse(null);
-    if (root == null) {
+    if (root != null && Files.isDirectory(root)) {
+      checkFolder(root, "");
+    }
+  }
+
+  /** Skips what the service does not read. The service itself reports an unreadable folder. */
+  private void checkFolder(Path folder, String prefix) throws IOException {
+    if (!Files.isReadable(folder) || prefix.split("/", -1).length > MAX_DEPTH) {
       return;
     }
-    try (Stream<Path> files = Files.walk(root, MAX_DEPTH, FOLLOW_LINKS)) {
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        if (isText(root.relativize(file).toString().toLowerCase(Locale.ROOT))) {
-          read(file);
+    try (Stream<Path> entries = Files.list(folder)) {
+      for (Path entry : entries.filter(TemplateRules::isVisible).sorted().toList()) {
+        String path = prefix + String.valueOf(entry.getFileName()).toLowerCase(Locale.ROOT);
+        if (Files.isDirectory(entry)) {
+          checkFolder(entry, path + "/");
+        } else if (Files.isRegularFile(entry)
+            && isText(path)
+            && TemplateRules.decode(Files.readAllBytes(entry)).isEmpty()) {
+          fixes.add(saveAsUtf8(entry));
         }
       }
     }
@@ -96,16 +112,11 @@ final class RejectedInput {
 
   private static boolean isText(String path) {
     String inBrand = path.replaceFirst("^brands/[^/]+/", "");
-    return !NO_TEMPLATE.matcher(path).find()
+    return !("/" + path).contains("/attachments/")
         && (TemplateRules.isTemplate(inBrand) || inBrand.equals(TemplateRules.BRAND_SETTINGS));
   }
 
-  /** Adds a fix and returns no text if the file is undecodable. */
-  private String read(Path file) throws IOException {
-    Optional<String> text = TemplateRules.decode(Files.readAllBytes(file));
-    if (text.isEmpty()) {
-      fixes.add("Save %s as UTF-8.".formatted(file));
-    }
-    return text.orElse("");
+  private static String saveAsUtf8(Path file) {
+    return "Save %s as UTF-8.".formatted(file);
   }
 }

@@ -200,6 +200,7 @@ class SettingsCheckTest {
         "de/receipt/attachments/terms.txt",
         "invoice/attachments/body.txt",
         "partials/._footer.txt",
+        "__MACOSX/body.txt",
         ".old/de/body.txt"
       })
   void ignoresTheEncodingOfOtherFiles(String path) throws IOException {
@@ -209,12 +210,23 @@ class SettingsCheckTest {
   }
 
   @Test
+  void followsALoopOfLinksOnlyToTheDepthOfATemplate() throws IOException {
+    Path language = write("templates/de/body.txt", "Grüße", UTF_8).getParent();
+    Files.createSymbolicLink(language.resolve("again"), language);
+
+    assertThat(check("0.12.0")).isEmpty();
+  }
+
+  @Test
   void checksAnImportedPropertiesFile() throws IOException {
     Path file = write("secrets/shop.properties", "email.shop.name=Café", ISO_8859_1);
     GivenServer.mount(server.override, file, "/etc/kabar/mail.properties");
     add(
         server.folder,
         "SPRING_CONFIG_IMPORT=optional:file:/etc/kabar/mail.properties,file:/a.yaml");
+    assertThatThrownBy(() -> check("0.12.0")).hasMessageContainingAll(file.toString(), "UTF-8");
+
+    Files.writeString(file, "email.shop.name=Café", UTF_16);
     assertThatThrownBy(() -> check("0.12.0")).hasMessageContainingAll(file.toString(), "UTF-8");
 
     Files.writeString(file, "\ufeffemail.remembersKeys=false");

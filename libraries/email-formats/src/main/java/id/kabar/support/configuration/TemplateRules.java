@@ -3,7 +3,9 @@ package id.kabar.support.configuration;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
@@ -22,7 +24,15 @@ public final class TemplateRules {
           "([^/]+/){1,2}" + OF_KIND + "|([^/]+/)?partials/[^/]+\\.(txt|html)|[^/]+/" + LABELS,
           Pattern.CASE_INSENSITIVE);
 
+  private static final Set<String> SYSTEM_FOLDERS = Set.of("lost+found", "__MACOSX", "@eaDir");
+
   private TemplateRules() {}
+
+  /** Volumes contain folders of their own, such as {@code ..data} on Kubernetes. */
+  public static boolean isVisible(Path entry) {
+    String name = String.valueOf(entry.getFileName());
+    return !name.startsWith(".") && !SYSTEM_FOLDERS.contains(name);
+  }
 
   /** Takes a path relative to the template folder, or to a brand's folder. */
   public static boolean isTemplate(String path) {

@@ -64,7 +64,7 @@ final class SettingsCleaner implements EnvironmentPostProcessor, Ordered {
       }
     }
     copies.forEach(copy -> environment.getPropertySources().replace(copy.getName(), copy));
-    SettingsGuard.check(environment);
+    SettingsGuard.check(environment, log);
   }
 
   private Map<String, String> changesIn(

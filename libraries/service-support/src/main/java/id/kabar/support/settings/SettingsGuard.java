@@ -3,6 +3,7 @@ package id.kabar.support.settings;
 import id.kabar.support.configuration.SettingRules;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.logging.Log;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -14,16 +15,19 @@ import org.springframework.core.env.PropertySource;
 /** Stops the startup if a setting has an old name, or has lost characters in decoding. */
 final class SettingsGuard {
 
+  private static final String GARBLED =
+      "The value of %s has characters that Java could not decode. Save it as UTF-8, and start the service with LANG=C.UTF-8 and without LC_ variables.";
+
   private SettingsGuard() {}
 
   /** Names every such setting, but no value, which may be a secret. */
-  static void check(ConfigurableEnvironment environment) {
+  static void check(ConfigurableEnvironment environment, Log log) {
     List<String> faults = new ArrayList<>();
     SettingRules.successors()
         .forEach((old, successor) -> addUses(old, successor, environment, faults));
     for (PropertySource<?> source : environment.getPropertySources()) {
       if (source instanceof EnumerablePropertySource<?> enumerable) {
-        addGarbledValues(enumerable, environment, faults);
+        addGarbledValues(enumerable, environment, faults, log);
       }
     }
     if (!faults.isEmpty()) {
@@ -47,14 +51,17 @@ final class SettingsGuard {
   private static void addGarbledValues(
       EnumerablePropertySource<?> source,
       ConfigurableEnvironment environment,
-      List<String> faults) {
+      List<String> faults,
+      Log log) {
     for (String name : source.getPropertyNames()) {
-      if (SettingRules.isOfKabar(name)
-          && source.getProperty(name) instanceof CharSequence value
-          && SettingRules.isGarbled(environment.resolvePlaceholders(value.toString()))) {
-        faults.add(
-            "The value of %s has characters that Java could not decode. Save it as UTF-8, and start the service with LANG=C.UTF-8 and without LC_ variables."
-                .formatted(name));
+      if (source.getProperty(name) instanceof CharSequence value) {
+        if (!SettingRules.isOfKabar(name)) {
+          if (SettingRules.isGarbled(value.toString())) { // only a plugin might read it
+            log.warn(GARBLED.formatted(name));
+          }
+        } else if (SettingRules.isGarbled(environment.resolvePlaceholders(value.toString()))) {
+          faults.add(GARBLED.formatted(name));
+        }
       }
     }
   }

@@ -1,5 +1,6 @@
 package id.kabar.notification.content.templates;
 
+import id.kabar.support.configuration.TemplateRules;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.support.files.FileFormat;
 import java.io.IOException;
@@ -208,7 +209,7 @@ public final class AttachmentFiles {
     }
     Map<Path, Version> versions = new TreeMap<>();
     try (DirectoryStream<Path> entries =
-        Files.newDirectoryStream(directory, TemplateFolder::isVisible)) {
+        Files.newDirectoryStream(directory, TemplateRules::isVisible)) {
       for (Path entry : entries) {
         if (SYSTEM_FILE.matcher(name(entry)).matches()) {
           continue;

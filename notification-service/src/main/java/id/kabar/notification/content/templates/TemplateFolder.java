@@ -42,8 +42,6 @@ public final class TemplateFolder {
   private static final String EXAMPLE = "example.json";
   private static final String REQUIRED = "required.txt";
 
-  private static final Set<String> SYSTEM_FOLDERS = Set.of("lost+found", "__MACOSX", "@eaDir");
-
   private static final int MAX_DEPTH = 3;
 
   /** By normalized path, such as {@code pt-BR/receipt/body.txt}. */
@@ -147,7 +145,7 @@ public final class TemplateFolder {
     }
     List<Path> entries;
     try (Stream<Path> listed = Files.list(directory)) {
-      entries = listed.filter(TemplateFolder::isVisible).sorted().toList();
+      entries = listed.filter(TemplateRules::isVisible).sorted().toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -202,12 +200,6 @@ public final class TemplateFolder {
 
   static String failure(Path path, IOException cause) {
     return "Failed to read " + path + ": " + cause;
-  }
-
-  /** Volumes contain folders of their own, such as {@code ..data} on Kubernetes. */
-  static boolean isVisible(Path entry) {
-    String name = String.valueOf(entry.getFileName());
-    return !name.startsWith(".") && !SYSTEM_FOLDERS.contains(name);
   }
 
   private void addFile(String path, Path file) {
