@@ -1,7 +1,5 @@
 package id.kabar.oneserver;
 
-import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
-
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.support.configuration.SettingRules;
 import id.kabar.support.configuration.TemplateRules;
@@ -15,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -161,7 +161,8 @@ final class SettingsCheck {
   private Optional<String> uncheckedImports() {
     return Optional.of(
             "This check cannot read all imported settings. If they have an old name, or name the shop's database or the login at the mail server, follow UPGRADING.md, or Kabar may stop sending.")
-        .filter(_ -> Stream.of(orders, relay, notifications).anyMatch(SettingsCheck::importsSettings));
+        .filter(
+            _ -> Stream.of(orders, relay, notifications).anyMatch(SettingsCheck::importsSettings));
   }
 
   private static boolean importsSettings(ServiceSettings settings) {

@@ -1,7 +1,7 @@
 package id.kabar.notification.content.templates;
 
-import id.kabar.support.configuration.TemplateRules;
 import id.kabar.notification.provider.Attachment;
+import id.kabar.support.configuration.TemplateRules;
 import id.kabar.support.files.FileFormat;
 import java.io.IOException;
 import java.io.InputStream;
