@@ -50,7 +50,7 @@ async function postWithAddress(path, body) {
  */
 function effectOfSendingAgain(order, email) {
   if (email.mayHaveArrived) return 'This email may have arrived. Check with the recipient or the provider first.';
-  if (email.beforeCorrection) return `This email went to the old address. Kabar sends it to the corrected one, ${order.customer}.`;
+  if (email.beforeCorrection) return `The address was corrected after this email. Kabar sends it to ${order.customer}, even if it has already reached the customer.`;
   if (['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation)) return 'This email was already sent. The recipient gets it once more.';
   return `Kabar sends this email again${email.private ? ', to the same address' : ''}.`;
 }
@@ -71,7 +71,7 @@ export function sendAgain(order, email, address = 'optional', action = 'Send aga
     warning: mayHaveArrived ? 'I accept that the recipient may get it twice' : undefined,
     run: async ({ reason, to }) => {
       const after = await postWithAddress(`${pathOf(order, email)}/send-again`, { key, reason, to, toCustomer, acceptDuplicate: mayHaveArrived });
-      return to ?? after.emails.find(each => each.id === key)?.resentTo ?? 'its recipient';
+      return to ?? after.emails.find(each => each.id === key)?.resentTo ?? (email.resentTo || email.otherRecipient || order.customer || 'its recipient');
     },
     done: recipient => announce(`The email will be sent again to ${recipient}.`),
   });
@@ -91,10 +91,11 @@ export function correctAddress(order, email) {
     run: async ({ reason, to }) => {
       const after = await postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });
       if (corrections(after) === corrections(order) && after.emails.length === order.emails.length) {
+        if (order.steps.some(step => step.step === 'REPORT_REJECTED')) return 'The address is confirmed. The shop or an operator must now repeat the rejected request.';
         throw new Error('The order already has this address, so nothing was sent. Check it with the customer. If it is right, ask an operator to send the email again.');
       }
       const resent = resends(after) - resends(order);
-      return `The address was corrected to ${to}. ${resent > 0 ? plural(resent, 'email') : 'No email'} will be sent again.`;
+      return `The address was corrected to ${to}. ${resent > 0 ? plural(resent, 'email') : 'No email'} will be sent again. Waiting and later emails go to the new address.`;
     },
     done: announce,
   });

@@ -21,7 +21,7 @@ export const toneOf = ({ situation, needsAttention, beforeCorrection }) =>
 /** @param {Status} email */
 function labelOf({ label, situation, needsAttention, handled, beforeCorrection }) {
   if (!beforeCorrection) return handled ? 'Handled' : label;
-  return `${situation === 'OUTCOME_UNKNOWN' ? label : needsAttention ? 'Failed' : 'Sent'} before the address was corrected`;
+  return `${['OUTCOME_UNKNOWN', 'COMPLAINED'].includes(situation) ? label : needsAttention ? 'Failed' : 'Sent'} before the address was corrected`;
 }
 
 /** @param {Status} email */

@@ -93,7 +93,7 @@ class ApiDescription {
               new Tag()
                   .name("orders")
                   .description(
-                      "The shop's reports. Try the examples of POST from the top, starting with /payments."));
+                      "The shop's reports. Try the examples of POST from the top, starting with /payments. To pay or cancel by id, first place an order with a new number."));
     };
   }
 

@@ -315,38 +315,49 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void countsAndDiscardsAnyNumberOfOpenDeadLetters() throws IOException {
+  void discardsOnlyTheCountedDeadLettersHoweverMany() throws IOException {
     Iterator<String> responses =
         Stream.of(
-                "{'matched':12001}",
-                "{'matched':12001,'counted':{'until':'2026-03-14T10:15:00.123456Z'}}",
-                "{'BOUNCED':{'RESOLVED':4},'POISON':{'OPEN':1},'REJECTED':{'OPEN':12000}}",
+                "{'matched':3}",
+                "{'matched':3,'counted':{'until':'2026-03-14T10:15:00.123456Z','ids':[1,2]}}",
+                "{'BOUNCED':{'RESOLVED':4},'POISON':{'OPEN':1},'REJECTED':{'OPEN':2}}",
                 "{'matched':0}",
                 "{'matched':1}",
-                "{'matched':12000}",
-                "{'discarded':9999,'notLookedAt':2001}", // one was sent again meanwhile
-                "{'discarded':2001,'notLookedAt':0}")
+                "{'matched':2}",
+                "{'discarded':1}", // one was sent again meanwhile
+                "{'matched':2,'counted':{'ids':[3]}}", // and a new bounce matches
+                "{'discarded':1}")
             .map(response -> response.replace('\'', '"'))
             .iterator();
     try (var deployment = new FakeDeployment(_ -> responses.next())) {
       CommandRun run =
           deployment.kabar("dead-letters", "--await=3", "--order=o-1", "--discard=test");
 
-      assertThat(run.output())
-          .contains("12001 open dead letters: 1 POISON, 12000 REJECTED", "12000 discarded.");
+      assertThat(run.output()).contains("3 open dead letters: 1 POISON, 2 REJECTED", "2 discarded.");
       assertThat(run.code()).isZero();
       String discard = "POST /dead-letters/discard ";
       String counted = discard + "{\"orderId\":\"o-1\",\"until\":\"2026-03-14T10:15:00.123456Z\",";
       assertThat(deployment.requests())
           .containsExactly(
               discard + "{\"orderId\":\"o-1\",\"dryRun\":true,\"limit\":1}",
-              discard + "{\"orderId\":\"o-1\",\"dryRun\":true,\"limit\":1}",
+              discard + "{\"orderId\":\"o-1\",\"dryRun\":true}",
               "GET /dead-letters/causes",
               counted + "\"cause\":\"BOUNCED\",\"dryRun\":true,\"limit\":1}",
               counted + "\"cause\":\"POISON\",\"dryRun\":true,\"limit\":1}",
               counted + "\"cause\":\"REJECTED\",\"dryRun\":true,\"limit\":1}",
-              counted + "\"reason\":\"test\"}",
-              counted + "\"reason\":\"test\"}");
+              counted + "\"reason\":\"test\",\"ids\":[1,2]}",
+              counted + "\"dryRun\":true,\"limit\":1}",
+              counted + "\"reason\":\"test\",\"ids\":[3]}");
+    }
+  }
+
+  @Test
+  void discardsNothingIfTheServiceCannotBindItsCount() throws IOException {
+    try (var deployment = new FakeDeployment("{\"matched\":3}")) {
+      CommandRun run = deployment.kabar("dead-letters", "--discard=test");
+
+      assertThat(run.code()).isEqualTo(1);
+      assertThat(deployment.requests()).allMatch(request -> request.contains("dryRun"));
     }
   }
 

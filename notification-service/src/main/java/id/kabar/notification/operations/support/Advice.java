@@ -38,7 +38,7 @@ record Advice(String summary, List<EmailAction> actions) {
     }
     if ((situation == Situation.SENT || situation == Situation.DELIVERED)
         && email.endedBeforeCorrection()) {
-      return "It was sent before the address was corrected, so it went to the old address.";
+      return "It was sent before the address was corrected, so it went to the address that the order had then.";
     }
     if (situation == Situation.UNSUBSCRIBED) {
       return rejection(situation, email) + ".";
@@ -111,12 +111,12 @@ record Advice(String summary, List<EmailAction> actions) {
 
   private static String erased(EmailFacts email) {
     Situation failure = email.failureBeforeErasure().orElse(null);
-    if (failure == null) {
+    if (failure == null && email.situation() == Situation.ERASED) {
       return "It was not sent, because the customer's data was erased.";
     }
     String outcome =
         failure == Situation.OUTCOME_UNKNOWN ? "It may have arrived" : "It was not sent";
-    return (failure.isRejection() ? rejection(failure, email) : outcome)
+    return (failure != null && failure.isRejection() ? rejection(failure, email) : outcome)
         + "; the customer's data was erased afterwards.";
   }
 

@@ -574,7 +574,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertThat(List.of(receipt, unknown, closed, invoice.eventId, warehouse))
         .map(this::summaryOf)
         .containsExactly(
-            "It was sent before the address was corrected, so it went to the old address.",
+            "It was sent before the address was corrected, so it went to the address that the order had then.",
             "It may have arrived, and the address was corrected afterwards; check with the customer or the email provider.",
             "It failed before the address was corrected; the email was marked as handled, so nothing is left to do.",
             "It failed before the address was corrected, and it cannot be sent again because its attachments have expired; the shop must request a new email.",

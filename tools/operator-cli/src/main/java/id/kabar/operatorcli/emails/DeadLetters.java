@@ -72,8 +72,14 @@ public final class DeadLetters implements Callable<Integer> {
           Duration.ofSeconds(timeoutSeconds),
           Duration.ofMillis(250),
           () -> count(service, filter.cause) >= awaited);
+      JsonNode selected = null;
       if (reason != null) { // spares the emails that fail after the count
-        until(dryRun(service, filter.cause)).ifPresent(time -> filter.until = time);
+        selected = service.post(PATH + "/discard", request().put("dryRun", true));
+        filter.until = until(selected).orElse(null);
+        if (filter.until == null) {
+          Terminal.error("Nothing was discarded, because --discard needs Kabar 0.12.0.");
+          return 1;
+        }
       }
       Map<String, Long> causes = causes(service);
       long open = causes.values().stream().mapToLong(Long::longValue).sum();
@@ -87,8 +93,8 @@ public final class DeadLetters implements Callable<Integer> {
         Terminal.error("Fewer than %s dead letters after %s s.", awaited, timeoutSeconds);
         return 1;
       }
-      if (reason != null) {
-        Terminal.info("%s discarded.", discard(service, reason));
+      if (selected != null) {
+        Terminal.info("%s discarded.", discard(service, selected));
       }
     }
     return 0;
@@ -107,16 +113,12 @@ public final class DeadLetters implements Callable<Integer> {
   }
 
   private long count(ServiceClient service, @Nullable String cause) {
-    return dryRun(service, cause).required("matched").asLong();
-  }
-
-  private JsonNode dryRun(ServiceClient service, @Nullable String cause) {
     ObjectNode request = request();
     if (cause != null) {
       request.put("cause", cause);
     }
     request.put("dryRun", true).put("limit", 1); // counts all, but examines only one
-    return service.post(PATH + "/discard", request);
+    return service.post(PATH + "/discard", request).required("matched").asLong();
   }
 
   /** The time up to which a dry run has counted; empty for any other response. */
@@ -125,13 +127,21 @@ public final class DeadLetters implements Callable<Integer> {
   }
 
   /** Returns how many; a dead letter that is replayed meanwhile is skipped. */
-  private long discard(ServiceClient service, String reason) {
+  private long discard(ServiceClient service, JsonNode selected) {
     long discarded = 0;
-    JsonNode report;
-    do { // the service limits how many one request discards
-      report = service.post(PATH + "/discard", request().put("reason", reason));
-      discarded += report.required("discarded").asLong();
-    } while (report.required("notLookedAt").asLong() > 0);
+    long left = selected.required("matched").asLong();
+    // By id, because a new bounce has an earlier time. The service limits the ids of one request.
+    JsonNode ids = selected.requiredAt("/counted/ids");
+    while (!ids.isEmpty()) {
+      ObjectNode request = request().put("reason", reason).set("ids", ids);
+      discarded += service.post(PATH + "/discard", request).required("discarded").asLong();
+      left -= ids.size();
+      if (left <= 0) {
+        break;
+      }
+      request = request().put("dryRun", true).put("limit", Math.min(left, ids.size()));
+      ids = service.post(PATH + "/discard", request).requiredAt("/counted/ids");
+    }
     return discarded;
   }
 
