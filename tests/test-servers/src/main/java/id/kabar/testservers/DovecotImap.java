@@ -100,7 +100,7 @@ public final class DovecotImap implements AutoCloseable {
   /** Accepts only XOAUTH2, with a token of this issuer. */
   public static DovecotImap startWithTokens(Postfix postfix, String mailbox, OidcIssuer issuer)
       throws IOException {
-    Path check = DovecotSasl.writeTokenCheck(postfix.certificate().getParent(), issuer);
+    Path check = DovecotSasl.writeTokenCheck(postfix.certificate().resolveSibling("."), issuer);
     return start(
         postfix,
         mailbox,

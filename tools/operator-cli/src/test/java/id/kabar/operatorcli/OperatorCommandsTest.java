@@ -333,7 +333,8 @@ class OperatorCommandsTest {
       CommandRun run =
           deployment.kabar("dead-letters", "--await=3", "--order=o-1", "--discard=test");
 
-      assertThat(run.output()).contains("3 open dead letters: 1 POISON, 2 REJECTED", "2 discarded.");
+      assertThat(run.output())
+          .contains("3 open dead letters: 1 POISON, 2 REJECTED", "2 discarded.");
       assertThat(run.code()).isZero();
       String discard = "POST /dead-letters/discard ";
       String counted = discard + "{\"orderId\":\"o-1\",\"until\":\"2026-03-14T10:15:00.123456Z\",";

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RawMessage {
 
-  /** Names the envelope recipient of the request in a stored email. No recipient sees it. */
+  /** Names the envelope recipient in a stored email, and in one whose To does not. */
   public static final String ENVELOPE_TO = "X-Kabar-Envelope-To";
 
   /** Identifies one recipient's email, also in a bounce that returns it. */

@@ -122,7 +122,7 @@ record Advice(String summary, List<EmailAction> actions) {
 
   private static String sent(EmailFacts email, boolean seesBounces) {
     if (email.hasBounceMessage(MailboxAction.FORWARDED)) {
-      return "It was forwarded to another address and failed there, so it may have arrived or not; check with the "
+      return "It failed, but possibly only at an address to which it was forwarded, so it may have arrived; check with the "
           + recipient(email)
           + ".";
     }

@@ -268,8 +268,8 @@ final class Timeline {
     switch (report.kind()) {
       case "ACCEPTED" -> { // the email has the step of its acceptance already
         if (MailboxAction.FORWARDED.isOfReport(report.id())) {
-          String plain = "Failed at an address to which it was forwarded";
-          add(at, "FORWARDED", "forwarded" + detail, id, null, plain);
+          String plain = "Failed, possibly only at an address to which it was forwarded";
+          add(at, "FORWARDED", "bounce message" + detail, id, null, plain);
         }
       }
       case "FAILED" -> add(at, "NOT_SENT", "not delivered" + detail, id, null, plain(report));

@@ -1,6 +1,7 @@
 package id.kabar.notification.recovery.webhooks;
 
 import id.kabar.notification.provider.bounces.BounceMailbox;
+import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.util.List;
@@ -8,7 +9,8 @@ import org.springframework.stereotype.Component;
 
 /** Shows in {@code kabar doctor} whether Kabar learns of bounces. */
 @Component
-record BounceDiagnostic(BounceMailbox mailbox, MailboxReports reports, ReportReaders webhooks)
+record BounceDiagnostic(
+    BounceMailbox mailbox, MailboxReports reports, ReportReaders webhooks, LedgerCheckpoints ledger)
     implements Diagnostic {
 
   private static final String MANUAL = "See docs/guides/delivery-reports.md.";
@@ -24,8 +26,10 @@ record BounceDiagnostic(BounceMailbox mailbox, MailboxReports reports, ReportRea
   }
 
   private Finding ofMailbox() {
-    if (!reports.wasPolled()) {
-      return Finding.warning("The mailbox has not been read yet.", "Check again in a minute.");
+    if (!reports.wasPolled() || ledger.isBeingChecked()) {
+      return Finding.warning(
+          "The mailbox is not being read yet. After a start or a restore, Kabar first checks its ledger.",
+          "Check again in a minute. `kabar reconcile` shows what that check waits for.");
     }
     return reports
         .failure()

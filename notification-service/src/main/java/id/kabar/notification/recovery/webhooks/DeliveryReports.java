@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.DataClassRowMapper;
@@ -97,12 +98,23 @@ class DeliveryReports {
    * because a restored ledger may not know yet that it has lost their emails.
    */
   void add(List<DeliveryReport> reports) {
+    add(reports, null);
+  }
+
+  /** The same for reports that have waited since a time, and so concern no later attempt. */
+  void add(List<DeliveryReport> reports, @Nullable Instant receivedBy) {
     if (reports.isEmpty()) {
       return;
     }
     List<Added> added =
         statements.query(
-            INSERT, Map.of("reports", JsonMapper.shared().writeValueAsString(reports)), ADDED);
+            INSERT,
+            Map.of(
+                "reports",
+                JsonMapper.shared().writeValueAsString(reports),
+                "receivedBy",
+                Objects.toString(receivedBy, "infinity")),
+            ADDED);
     added.forEach(each -> Objects.requireNonNull(received.get(each.kind)).increment());
     statements
         .query(

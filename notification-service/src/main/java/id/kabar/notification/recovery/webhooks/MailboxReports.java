@@ -32,7 +32,10 @@ public class MailboxReports {
   private static final Logger log = LoggerFactory.getLogger(MailboxReports.class);
 
   /** How far back the mailbox is read after a start. */
-  static final Duration LOOK_BACK = Duration.ofDays(3);
+  private static final Duration LOOK_BACK = Duration.ofDays(3);
+
+  /** How far the mail server's clock may be behind. */
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
@@ -133,8 +136,10 @@ public class MailboxReports {
         _ -> {
           if (ledger.isBeingChecked()) {
             skipped = true;
-          } else if (!ledger.wasRestoredSince(report.at())) {
-            reports.add(List.of(report));
+          } else if (ledger.wasRestoredSince(report.at())) {
+            log.info("Skipped a bounce of event {} from before a restore", report.eventId());
+          } else {
+            reports.add(List.of(report), report.at().plus(CLOCK_SKEW));
           }
         });
   }

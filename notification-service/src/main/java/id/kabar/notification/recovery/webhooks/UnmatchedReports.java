@@ -3,8 +3,6 @@ package id.kabar.notification.recovery.webhooks;
 import id.kabar.notification.provider.bounces.BounceMailbox;
 import id.kabar.notification.settings.EmailSettings;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -27,9 +25,7 @@ class UnmatchedReports {
     this.reports = reports;
     this.enabled = readers.anyEnabled() || mailbox.isConfigured();
     // A lost response is recovered by a retry, at the latest when its idempotency key expires.
-    // A bounce that is read again must still be known, or it could match a later email.
-    Duration readAgain = mailbox.isConfigured() ? MailboxReports.LOOK_BACK : Duration.ZERO;
-    this.retention = Collections.max(List.of(email.idempotencyKeyTtl(), readAgain)).plusHours(1);
+    this.retention = email.idempotencyKeyTtl().plusHours(1);
   }
 
   @Scheduled(fixedDelay = 5_000)

@@ -1,16 +1,20 @@
 package id.kabar.notification.recovery.webhooks;
 
+import static id.kabar.notification.provider.bounces.MailboxAction.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.GivenOrders;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.SeveralInstances;
+import id.kabar.notification.provider.ReportKind;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.DovecotImap;
 import id.kabar.testservers.Postfix;
 import id.kabar.testservers.TestKafka;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -27,6 +31,7 @@ class MailboxReportsIT extends SeveralInstances {
 
   private static final String BOUNCES = "bounces@toko.example";
   private static final String CUSTOMER = "budi@example.com";
+  private static final String OTHER_CUSTOMER = "sari@example.com";
 
   @AutoClose private Postfix postfix;
   @AutoClose private DovecotImap dovecot;
@@ -38,7 +43,7 @@ class MailboxReportsIT extends SeveralInstances {
   void startService() throws IOException {
     postfix =
         Postfix.start(
-            List.of(BOUNCES, CUSTOMER),
+            List.of(BOUNCES, CUSTOMER, OTHER_CUSTOMER),
             "smtpd_reject_unlisted_recipient = no",
             "smtpd_sender_restrictions =",
             "virtual_alias_domains =",
@@ -147,6 +152,20 @@ class MailboxReportsIT extends SeveralInstances {
     jdbc.sql("update ledger_checkpoint set restore_declared_at = null").update();
     readFromTheStart();
     assertThat(reportsOf(receipt)).containsExactly("BOUNCED");
+  }
+
+  @Test
+  void bounceThatIsReadLateSaysNothingAboutALaterAttempt() {
+    UUID receipt = pay(orders.paid(), OTHER_CUSTOMER);
+    awaitSent(List.of(receipt));
+    Instant now = Instant.now();
+
+    mailbox.add(FAILED.report(receipt, now.minus(Duration.ofHours(1)), ReportKind.BOUNCED, ""));
+    assertThat(openDeadLettersOf(receipt)).isEmpty();
+
+    // The mail server's clock may be a little behind.
+    mailbox.add(FAILED.report(receipt, now.minus(Duration.ofMinutes(2)), ReportKind.BOUNCED, ""));
+    assertThat(openDeadLettersOf(receipt)).containsExactly("BOUNCED");
   }
 
   private UUID pay(UUID order, String address) {

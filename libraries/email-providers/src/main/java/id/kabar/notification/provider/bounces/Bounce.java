@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.bounces;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.provider.BounceReason;
@@ -9,6 +10,8 @@ import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
+import jakarta.mail.internet.ContentType;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.InternetHeaders;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
@@ -21,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.node.StringNode;
 
@@ -36,8 +40,11 @@ record Bounce(List<Status> statuses, InternetHeaders returned) {
   private static final Pattern OTHER_REPORT =
       Pattern.compile("(?i)report-type\\s*+=\\s*+\"?+(?!(global-)?delivery-status)");
 
-  /** The address in {@code rfc822; ani@example.com} and in {@code Ani <ani@example.com>}. */
-  private static final Pattern BEFORE_ADDRESS = Pattern.compile("(?s)^.*<|^[\\w -]*;");
+  // Anyone can write to the mailbox, and the parsers are slow on longer input.
+  private static final int MAX_FIELD_LENGTH = 2_000;
+  private static final int MAX_STATUS_BYTES = 8 * 1024;
+  private static final int MAX_BOUNDARY_LENGTH = 200;
+  private static final int MAX_PARTS = 20;
 
   /** What the mail server did for one recipient. */
   record Status(String recipient, String action, String code, String diagnostic) {
@@ -57,7 +64,7 @@ record Bounce(List<Status> statuses, InternetHeaders returned) {
     }
 
     String reply() {
-      return StringUtils.truncate(diagnostic + " " + code, 2_000);
+      return diagnostic + " " + code;
     }
   }
 
@@ -70,13 +77,19 @@ record Bounce(List<Status> statuses, InternetHeaders returned) {
   /** Reads a message of that type, whose end may be missing. Throws if it is malformed. */
   static Bounce parse(byte[] message) throws MessagingException, IOException {
     var mime = new MimeMessage((Session) null, new ByteArrayInputStream(message));
+    String type = StringUtils.truncate(mime.getContentType(), MAX_FIELD_LENGTH);
+    String boundary = "--" + new ContentType(type).getParameter("boundary");
+    if (boundary.length() > MAX_BOUNDARY_LENGTH
+        || StringUtils.countOccurrencesOf(new String(message, ISO_8859_1), boundary) > MAX_PARTS) {
+      throw new MessagingException("The report has too many parts, or too long a boundary");
+    }
     var parts = new MimeMultipart(mime.getDataHandler().getDataSource());
     for (int i = 0; i < parts.getCount(); i++) {
       var part = parts.getBodyPart(i);
       if (part.isMimeType("message/delivery-status")
           || part.isMimeType("message/global-delivery-status")) {
         return new Bounce(
-            statusesIn(part.getInputStream().readAllBytes()),
+            statusesIn(part.getInputStream().readNBytes(MAX_STATUS_BYTES)),
             i + 1 < parts.getCount()
                 ? new InternetHeaders(parts.getBodyPart(i + 1).getInputStream(), true)
                 : new InternetHeaders());
@@ -102,23 +115,28 @@ record Bounce(List<Status> statuses, InternetHeaders returned) {
   }
 
   /** Empty unless it reports a failure or a delay, and returns an email of Kabar. */
-  Optional<DeliveryReport> toReport(Instant arrival) {
+  Optional<DeliveryReport> toReport(Instant arrival) throws MessagingException {
     UUID event =
         DeliveryReport.parseEventId(StringNode.valueOf(field(returned, RawMessage.EVENT_ID)));
     if (event == null) {
       return Optional.empty();
     }
     String envelope = field(returned, RawMessage.ENVELOPE_TO);
-    String own = address(envelope.isEmpty() ? field(returned, "To") : envelope);
+    List<String> own =
+        envelope.isEmpty()
+            ? Stream.of(InternetAddress.parseHeader(field(returned, "To"), false))
+                .map(each -> address(each.getAddress()))
+                .toList()
+            : List.of(address(envelope));
     for (Status status : statuses) {
-      if (status.hasFailed() && !own.isEmpty() && status.recipient.equals(own)) {
+      if (status.hasFailed() && own.contains(status.recipient)) {
         String detail = BounceReason.detail("Returned by a mail server", status.reply());
         return Optional.of(
             MailboxAction.FAILED.report(event, arrival, status.kindOfFailure(), detail));
       }
     }
     if (statuses.stream().anyMatch(Status::hasFailed)) {
-      String detail = "Failed at another address";
+      String detail = "Failed, possibly at another address";
       return Optional.of(
           MailboxAction.FORWARDED.report(event, arrival, ReportKind.ACCEPTED, detail));
     }
@@ -130,11 +148,12 @@ record Bounce(List<Status> statuses, InternetHeaders returned) {
   }
 
   static String field(InternetHeaders fields, String name) {
-    return requireNonNullElse(fields.getHeader(name, null), "").replaceAll("\\s+", " ").strip();
+    String value = requireNonNullElse(fields.getHeader(name, null), "");
+    return StringUtils.truncate(value.replaceAll("\\s+", " ").strip(), MAX_FIELD_LENGTH);
   }
 
+  /** Takes {@code rfc822; <ani@example.com>} too. */
   private static String address(String field) {
-    return StoredAddress.fold(
-        BEFORE_ADDRESS.matcher(field).replaceFirst("").replaceAll("[>\"]", "").strip());
+    return StoredAddress.fold(field.replaceAll("^[\\w -]*+;|[<>\"]", "").strip());
   }
 }

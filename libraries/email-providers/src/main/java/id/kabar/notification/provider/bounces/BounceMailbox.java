@@ -99,7 +99,7 @@ public class BounceMailbox {
           }
         }
       }
-      folder.requireNoRefusal();
+      folder.requireNothingOmitted();
       return new Position(folder.uidValidity(), uids.isEmpty() ? last : uids.getLast());
     } catch (MessagingException | EmailNotSent e) {
       throw new Unreadable(summaryOf(e), e);

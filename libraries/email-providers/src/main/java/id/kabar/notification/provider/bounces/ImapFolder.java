@@ -34,7 +34,7 @@ final class ImapFolder {
   record Section(long uid, Instant arrival, byte[] bytes) {}
 
   private final IMAPFolder folder;
-  private @Nullable Response refusal;
+  private @Nullable String omission;
 
   ImapFolder(Store store, String name) throws MessagingException {
     folder = (IMAPFolder) store.getFolder(name);
@@ -61,7 +61,7 @@ final class ImapFolder {
     return uids.stream().filter(uid -> uid > afterUid).sorted().toList();
   }
 
-  /** Omits the messages that were deleted meanwhile, and marks none as seen. */
+  /** Marks no message as seen. */
   List<Section> fetch(List<Long> uids, String section, int maxBytes) throws MessagingException {
     String set = uids.stream().map(String::valueOf).collect(Collectors.joining(","));
     List<Section> sections = new ArrayList<>();
@@ -77,19 +77,22 @@ final class ImapFolder {
       if (each instanceof FetchResponse message
           && message.getItem(UID.class) instanceof UID uid
           && message.getItem(INTERNALDATE.class) instanceof INTERNALDATE arrival
-          && message.getItem(BODY.class) instanceof BODY body
-          && body.getByteArray() != null) {
-        sections.add(
-            new Section(uid.uid, arrival.getDate().toInstant(), body.getByteArray().getNewBytes()));
+          && message.getItem(BODY.class) instanceof BODY body) {
+        byte[] bytes =
+            body.getByteArray() == null ? new byte[0] : body.getByteArray().getNewBytes();
+        sections.add(new Section(uid.uid, arrival.getDate().toInstant(), bytes));
       }
+    }
+    if (sections.size() < uids.size()) {
+      omission = requireNonNullElse(omission, "It did not return a message that it had listed");
     }
     return sections;
   }
 
-  /** A refused command fails only here, so that one message cannot keep the others unread. */
-  void requireNoRefusal() throws MessagingException {
-    if (refusal != null) {
-      throw new MessagingException("The server refused a command: " + refusal.getRest());
+  /** An omission fails only here, so that one message cannot keep the others unread. */
+  void requireNothingOmitted() throws MessagingException {
+    if (omission != null) {
+      throw new MessagingException(omission);
     }
   }
 
@@ -100,7 +103,7 @@ final class ImapFolder {
               Response[] responses = protocol.command(command, null);
               Response result = responses[responses.length - 1];
               if (result.isNO()) {
-                refusal = requireNonNullElse(refusal, result);
+                omission = "It refused a command: " + result.getRest();
               } else {
                 protocol.handleResult(result);
               }

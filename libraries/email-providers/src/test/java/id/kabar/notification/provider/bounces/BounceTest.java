@@ -14,6 +14,7 @@ import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import jakarta.mail.MessagingException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,8 @@ class BounceTest {
           """
           <ANI@Example.com> | To: ani@example.com                                    | FAILED
           ani@example.com   | To: "Ani; <ani@home.example>" <ani@example.com>        | FAILED
+          ani@example.com   | To: ani@example.com (Ani)                              | FAILED
+          ani@example.com   | To: budi@example.com, ani@example.com                  | FAILED
           saša@example.com  | To: saša@example.com                                   | FAILED
           bcc@example.com   | To: ani@example.com\\nX-Kabar-Envelope-To: bcc@example.com | FAILED
           ani@example.com   | To: ani@example.com\\nX-Kabar-Envelope-To: cc@example.com  | FORWARDED
@@ -104,6 +107,29 @@ class BounceTest {
   @Test
   void readsAMessageWhoseEndIsCutOff() throws Exception {
     assertThat(read(bounce(UNKNOWN, RETURNED + "\nHalo").replace("\n--b--\n", ""))).isPresent();
+  }
+
+  @Test
+  void rejectsAMessageThatWouldTakeLongToParse() {
+    String bounce = bounce(UNKNOWN, RETURNED);
+    String dashes = "-".repeat(500);
+
+    for (String message :
+        List.of(
+            bounce.replace("--b--", "--b\n\n".repeat(100) + "--b--"),
+            bounce.replace("\"b\"", dashes).replace("--b", "--" + dashes))) {
+      assertThatThrownBy(() -> read(message)).hasMessageContaining("too many parts");
+    }
+  }
+
+  @Test
+  void readsOnlyTheStartOfAStatusAndOfAField() throws Exception {
+    String statuses =
+        status("a".repeat(5_000), "failed", "5.1.1", "No") + "\n".repeat(9_000) + UNKNOWN;
+
+    assertThat(Bounce.parse(bounce(statuses, RETURNED).getBytes(UTF_8)).statuses())
+        .singleElement()
+        .matches(status -> status.recipient().length() < 2_100);
   }
 
   @Test
