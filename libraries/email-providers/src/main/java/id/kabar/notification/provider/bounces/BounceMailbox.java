@@ -10,7 +10,6 @@ import jakarta.mail.FolderNotFoundException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Store;
 import jakarta.mail.internet.InternetHeaders;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -109,7 +108,7 @@ public class BounceMailbox {
   private static void readIfBounce(
       ImapFolder folder, Section head, Consumer<Optional<DeliveryReport>> reports)
       throws MessagingException {
-    var headers = new InternetHeaders(new ByteArrayInputStream(head.bytes()));
+    var headers = new InternetHeaders(head.bytes().toByteArrayInputStream());
     if (Bounce.hasType(Bounce.field(headers, "Content-Type"))) {
       for (Section message : folder.fetch(List.of(head.uid()), "", MAX_BOUNCE_BYTES)) {
         reports.accept(reportIn(message));
@@ -121,7 +120,7 @@ public class BounceMailbox {
 
   private static Optional<DeliveryReport> reportIn(Section message) {
     try {
-      return Bounce.parse(message.bytes()).toReport(message.arrival());
+      return Bounce.parse(message.bytes().getNewBytes()).toReport(message.arrival());
     } catch (MessagingException | IOException | RuntimeException malformed) {
       return Optional.empty(); // anyone can write to the mailbox, and the caller counts it
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.eclipse.angus.mail.iap.ByteArray;
 import org.eclipse.angus.mail.iap.Response;
 import org.eclipse.angus.mail.imap.IMAPFolder;
 import org.eclipse.angus.mail.imap.protocol.BODY;
@@ -31,7 +32,7 @@ final class ImapFolder {
       DateTimeFormatter.ofPattern("d-MMM-yyyy", Locale.US).withZone(ZoneOffset.UTC);
 
   /** The start of one section of a message. */
-  record Section(long uid, Instant arrival, byte[] bytes) {}
+  record Section(long uid, Instant arrival, ByteArray bytes) {}
 
   private final IMAPFolder folder;
   private @Nullable String omission;
@@ -74,13 +75,14 @@ final class ImapFolder {
                 + "]<0."
                 + maxBytes
                 + ">)")) {
-      if (each instanceof FetchResponse message
-          && message.getItem(UID.class) instanceof UID uid
-          && message.getItem(INTERNALDATE.class) instanceof INTERNALDATE arrival
-          && message.getItem(BODY.class) instanceof BODY body) {
-        byte[] bytes =
-            body.getByteArray() == null ? new byte[0] : body.getByteArray().getNewBytes();
-        sections.add(new Section(uid.uid, arrival.getDate().toInstant(), bytes));
+      if (each instanceof FetchResponse message) {
+        UID uid = message.getItem(UID.class);
+        INTERNALDATE arrival = message.getItem(INTERNALDATE.class);
+        BODY body = message.getItem(BODY.class);
+        if (uid != null && arrival != null && body != null) {
+          ByteArray bytes = requireNonNullElse(body.getByteArray(), new ByteArray(0));
+          sections.add(new Section(uid.uid, arrival.getDate().toInstant(), bytes));
+        }
       }
     }
     if (sections.size() < uids.size()) {
