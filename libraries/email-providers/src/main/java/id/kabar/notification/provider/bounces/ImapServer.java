@@ -45,7 +45,7 @@ final class ImapServer {
             ? smtp
             : new SmtpLogin.Password(username, settings.password());
     if (username.isEmpty()
-        || login instanceof SmtpLogin.Password(_, String secret) && secret == null) {
+        || (login instanceof SmtpLogin.Password password && password.secret() == null)) {
       throw new IllegalArgumentException(
           "Set email.bounces.username and email.bounces.password, because SMTP has no login that the mailbox could share.");
     }

@@ -45,7 +45,6 @@ import org.springframework.util.FileSystemUtils;
 class BounceMailboxIT {
 
   private static final String BOUNCE = bounce(UNKNOWN, RETURNED);
-  private static final Instant SINCE = Instant.now().minus(Duration.ofDays(3));
 
   @AutoClose private static Postfix postfix;
   @AutoClose private static DovecotImap dovecot;
@@ -53,6 +52,7 @@ class BounceMailboxIT {
 
   @RegisterExtension final GivenSmtp given = new GivenSmtp();
   private final List<Optional<DeliveryReport>> read = new ArrayList<>();
+  private final Instant since = Instant.now().minus(Duration.ofDays(3));
   private int delivered;
 
   @BeforeAll
@@ -65,7 +65,7 @@ class BounceMailboxIT {
   @BeforeEach
   void emptyMailbox() throws Exception {
     FileSystemUtils.deleteRecursively(maildir);
-    mailbox().read(Position.START, SINCE, read::add); // Dovecot creates its folders
+    mailbox().read(Position.START, since, read::add); // Dovecot creates its folders
   }
 
   @Test
@@ -79,13 +79,13 @@ class BounceMailboxIT {
     deliver(BOUNCE);
     BounceMailbox mailbox = mailbox();
 
-    Position position = mailbox.read(Position.START, SINCE, read::add);
+    Position position = mailbox.read(Position.START, since, read::add);
 
     assertThat(read).map(Optional::isPresent).containsExactlyInAnyOrder(false, false, false, true);
-    assertThat(mailbox.read(position, SINCE, read::add)).isEqualTo(position);
+    assertThat(mailbox.read(position, since, read::add)).isEqualTo(position);
     assertThat(read).hasSize(4);
     deliver(BOUNCE);
-    mailbox.read(position, SINCE, read::add);
+    mailbox.read(position, since, read::add);
     assertThat(read).hasSize(5);
   }
 
@@ -93,7 +93,7 @@ class BounceMailboxIT {
   void changesNoMessage() throws Exception {
     Path message = deliver(BOUNCE);
 
-    mailbox().read(Position.START, SINCE, read::add);
+    mailbox().read(Position.START, since, read::add);
 
     assertThat(read).hasSize(1);
     assertThat(message).as("a message with a flag would move to cur").hasContent(BOUNCE);
@@ -102,7 +102,7 @@ class BounceMailboxIT {
   @Test
   void readsARenumberedMailboxAgainWithTheSameIds() throws Exception {
     deliver(BOUNCE);
-    Position position = mailbox().read(Position.START, SINCE, read::add);
+    Position position = mailbox().read(Position.START, since, read::add);
     try (Stream<Path> files = Files.list(maildir)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (!file.getFileName().toString().startsWith("dovecot-uidvalidity")) {
@@ -111,7 +111,7 @@ class BounceMailboxIT {
       }
     }
 
-    Position renumbered = mailbox().read(position, SINCE, read::add);
+    Position renumbered = mailbox().read(position, since, read::add);
 
     assertThat(renumbered.uidValidity()).isNotEqualTo(position.uidValidity());
     assertThat(read).hasSize(2).containsOnly(read.getFirst());
@@ -119,11 +119,11 @@ class BounceMailboxIT {
 
   @Test
   void reportsTheArrivalAndSkipsOlderMessages() throws Exception {
-    Instant arrival = Instant.ofEpochSecond(SINCE.getEpochSecond() + 60);
+    Instant arrival = Instant.ofEpochSecond(since.getEpochSecond() + 60);
     Files.setLastModifiedTime(deliver(BOUNCE), FileTime.from(arrival.minusSeconds(120)));
     Files.setLastModifiedTime(deliver(BOUNCE), FileTime.from(arrival));
 
-    mailbox().read(Position.START, SINCE, read::add);
+    mailbox().read(Position.START, since, read::add);
 
     assertThat(read).map(report -> report.orElseThrow().at()).containsExactly(arrival);
   }
@@ -135,7 +135,7 @@ class BounceMailboxIT {
     }
     deliver(bounce(UNKNOWN, RETURNED + "\n" + "An attachment\n".repeat(500_000)));
 
-    mailbox().read(Position.START, SINCE, read::add);
+    mailbox().read(Position.START, since, read::add);
 
     assertThat(read).singleElement().matches(Optional::isPresent);
     var totals = Pattern.compile("out=(\\d+) .* hdr_count=1201 .* body_count=(\\d+)");
@@ -192,7 +192,7 @@ class BounceMailboxIT {
               "email.smtp.oauth2.client-id=" + OidcIssuer.CLIENT_ID,
               "email.smtp.oauth2.client-secret=" + OidcIssuer.CLIENT_SECRET);
 
-      mailbox(settings, login.toArray(String[]::new)).read(Position.START, SINCE, read::add);
+      mailbox(settings, login.toArray(String[]::new)).read(Position.START, since, read::add);
 
       assertThat(read).hasSize(1);
       assertThat(server.log()).contains("method=XOAUTH2");
@@ -200,7 +200,7 @@ class BounceMailboxIT {
   }
 
   private void assertFails(BounceMailbox mailbox, String cause) {
-    assertThatThrownBy(() -> mailbox.read(Position.START, SINCE, read::add))
+    assertThatThrownBy(() -> mailbox.read(Position.START, since, read::add))
         .isInstanceOfSatisfying(
             Unreadable.class,
             failure -> assertThat(failure.summary()).as(failure.getMessage()).contains(cause));
