@@ -7,6 +7,7 @@ import id.kabar.support.addresses.StoredAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -28,6 +29,12 @@ class ErasureController {
 
   private static final Logger log = LoggerFactory.getLogger(ErasureController.class);
 
+  /** Kafka deletes only whole segments, and by default closes one after this time. */
+  private static final Duration SEGMENT_TIME = Duration.ofDays(7);
+
+  private static final String TOPICS_ASSUMPTION =
+      "These dates assume that the topics have the retention of notification.topics, and Kafka's default segment.ms of 7 days.";
+
   /**
    * The customer.
    *
@@ -42,10 +49,15 @@ class ErasureController {
    * What was erased, and what remains in Kafka.
    *
    * @param matched whether any waiting email or dead letter was the customer's
-   * @param keptInTopicsUntil by topic, according to the retention settings
+   * @param keptInTopicsUntil by topic
+   * @param topicsAssumption what these dates assume
    */
   record ErasureResult(
-      int waiting, int letters, boolean matched, Map<String, Instant> keptInTopicsUntil) {}
+      int waiting,
+      int letters,
+      boolean matched,
+      Map<String, Instant> keptInTopicsUntil,
+      String topicsAssumption) {}
 
   private final Erasures erasures;
   private final NotificationSettings settings;
@@ -77,17 +89,18 @@ class ErasureController {
         operator.getName(),
         erased.waiting(),
         erased.deadLetters());
-    Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    Instant segmentEnd = clock.instant().truncatedTo(ChronoUnit.SECONDS).plus(SEGMENT_TIME);
     NotificationSettings.Topics topics = settings.topics();
     Map<String, Instant> keptUntil = new LinkedHashMap<>();
-    keptUntil.put(topics.orderPaid(), now.plus(topics.retention()));
-    keptUntil.put(topics.orderEvents(), now.plus(topics.retention()));
-    keptUntil.put(topics.deadLetters(), now.plus(topics.deadLetterRetention()));
+    keptUntil.put(topics.orderPaid(), segmentEnd.plus(topics.retention()));
+    keptUntil.put(topics.orderEvents(), segmentEnd.plus(topics.retention()));
+    keptUntil.put(topics.deadLetters(), segmentEnd.plus(topics.deadLetterRetention()));
     return new ErasureResult(
         erased.waiting(),
         erased.deadLetters(),
         erased.waiting() + erased.deadLetters() > 0,
-        keptUntil);
+        keptUntil,
+        TOPICS_ASSUMPTION);
   }
 
   private static Set<UUID> ids(String field, @Nullable List<UUID> ids) {

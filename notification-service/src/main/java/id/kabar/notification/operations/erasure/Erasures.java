@@ -49,6 +49,7 @@ class Erasures {
   private static final String DEAD_LETTERS_OF_ERASED =
       SqlFile.read(Erasures.class, "dead-letters-of-erased-orders.sql");
   private static final String CLOSE_REFUSED = SqlFile.read(Erasures.class, "close-refused.sql");
+  private static final String BLANK_REASONS = SqlFile.read(Erasures.class, "blank-reasons.sql");
 
   private static final UUID LOWEST_ID = new UUID(0, 0);
 
@@ -121,6 +122,7 @@ class Erasures {
         };
     scan(WAITING_OF_ERASED, ids, UUID.class, LOWEST_ID, erased, fromWaiting);
     scan(DEAD_LETTERS_OF_ERASED, ids, Long.class, 0L, erased, this::eraseDeadLetter);
+    blankReasons(ids);
     return waiting;
   }
 
@@ -166,6 +168,13 @@ class Erasures {
     if (deadLetter.open()) {
       data.closeDeadLetter(deadLetter.id());
     }
+    blankReasons(Stream.ofNullable(deadLetter.event()).toList(), deadLetter.id());
+  }
+
+  private void blankReasons(List<UUID> ordersAndEvents, Long... deadLetters) {
+    statements.update(
+        BLANK_REASONS,
+        Map.of("erased", ordersAndEvents.toArray(UUID[]::new), "deadLetters", deadLetters));
   }
 
   private void erasePayload(Stored<?> row, Consumer<byte[]> replace) {

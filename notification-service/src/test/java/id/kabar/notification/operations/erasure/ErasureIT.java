@@ -11,6 +11,8 @@ import id.kabar.serviceclient.ServiceClient;
 import id.kabar.serviceclient.ServiceClient.Response;
 import id.kabar.support.digest.Sha256;
 import id.kabar.testservers.Database;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
 
 /** Erasure of a customer's data. */
 @Tag("sql")
@@ -54,7 +57,10 @@ class ErasureIT extends RunningService {
     assertThat(erasure.status()).as(erasure.text()).isEqualTo(200);
     assertThat(erasure.json().get("waiting").asInt()).isEqualTo(1);
     assertThat(erasure.json().get("letters").asInt()).isEqualTo(2);
-    assertThat(erasure.json().get("keptInTopicsUntil").has(settings.topics().orderPaid())).isTrue();
+    JsonNode keptUntil = erasure.json().get("keptInTopicsUntil").get(settings.topics().orderPaid());
+    assertThat(Instant.parse(keptUntil.asString()))
+        .as("the retention and a segment's seven days")
+        .isAfter(Instant.now().plus(settings.topics().retention()).plus(Duration.ofDays(6)));
     assertThat(database.columnsWith("\"rina.gone")).isEmpty();
     assertThat(database.columnsWith(" rina.gone")).isEmpty();
     PROVIDER.reset();
@@ -298,6 +304,35 @@ class ErasureIT extends RunningService {
     }
     erase();
     assertThat(database.columnsWith(address)).isEmpty();
+  }
+
+  @Test
+  void reasonsAboutTheOrderAreBlankedAndThoseOfBulkActionsStay() {
+    jdbc.sql(
+            """
+            with closed as (
+              insert into dead_letter (reference, event_id, order_id, cause, detail, state, attempts,
+                                       first_failed_at, last_failed_at, settled_at, dead_letter_offset, headers)
+              values (gen_random_uuid(), gen_random_uuid(), :order, 'REJECTED', '', 'DISCARDED', 1, now(), now(), now(), 0, '[]')
+              returning id
+            )
+            insert into dead_letter_audit (operator, action, letter_id, filter, count, reason)
+            select 'support', action, id, filter, 1, reason
+            from closed, (values ('DISCARD', null, 'rina visited'), ('REPLAY_FILTER', 'all', 'bulk reason')) given (action, filter, reason);
+            insert into resend (event_id, order_id, operator, reason, recipient)
+            values (gen_random_uuid(), :order, 'support', 'rina visited', 'r***@visited.example'),
+                   (gen_random_uuid(), gen_random_uuid(), 'support', 'about budi', 'b***@example.com')
+            """)
+        .param("order", order)
+        .update();
+    assertThat(database.columnsWith("visited"))
+        .contains("dead_letter_audit.reason", "resend.reason", "resend.recipient");
+
+    erase();
+
+    assertThat(database.columnsWith("visited")).isEmpty();
+    assertThat(database.columnsWith("bulk reason")).contains("dead_letter_audit.reason");
+    assertThat(database.columnsWith("about budi")).contains("resend.reason");
   }
 
   @Test

@@ -44,7 +44,8 @@ class RetentionIT extends RunningService {
     PROVIDER.answersFor(event, 422);
     records().paid(event, order);
     awaitDeadLetter(event, "OPEN REJECTED");
-    post("/dead-letters/" + idOf(event) + "/discard", "{\"reason\":\"they know\"}");
+    long letter = idOf(event);
+    post("/dead-letters/" + letter + "/discard", "{\"reason\":\"they know\"}");
     for (String age :
         List.of(
             "dead_letter set settled_at = settled_at - interval '100 days'",
@@ -64,6 +65,8 @@ class RetentionIT extends RunningService {
     retention.prune(); // prunes the event, and the next time its dead letter
     retention.prune();
     assertThat(deadLetterOf(event)).isEqualTo("NONE");
+    String audit = "select concat(action, reason) from dead_letter_audit where letter_id = ?";
+    assertThat(one(String.class, audit, letter)).as("without its reason").isEqualTo("DISCARD");
   }
 
   @Test
