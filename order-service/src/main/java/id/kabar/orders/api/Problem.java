@@ -31,6 +31,7 @@ public enum Problem {
   CUSTOMER_ERASED(HttpStatus.CONFLICT, "The order's customer was erased"),
   CUSTOMER_DATA_EXPIRED(HttpStatus.CONFLICT, "The customer's data has expired"),
   ADDRESS_IN_DOUBT(HttpStatus.CONFLICT, "A correction of the order's address has failed"),
+  FORMER_ADDRESS(HttpStatus.CONFLICT, "An order or email only formerly had the address"),
   REFERENCE_REUSED(HttpStatus.CONFLICT, "The reference belongs to a different request"),
   EMAIL_KEY_REUSED(HttpStatus.CONFLICT, "The kind and key belong to a different email"),
   REFUND_EXCEEDS_PAYMENT(HttpStatus.CONFLICT, "The refunds would exceed the payment"),

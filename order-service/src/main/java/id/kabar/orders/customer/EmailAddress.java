@@ -133,6 +133,15 @@ public record EmailAddress(@JsonValue String value) {
     return mailbox().equals(other.mailbox());
   }
 
+  /** Whether an identifier contains it, even as the end of a word: welcome-ani@example.com. */
+  public boolean isPartOf(String identifier) {
+    String text = identifier.replace("%40", "@");
+    return text.contains("@")
+        && spellings().stream()
+            .map(StoredAddress::fold)
+            .anyMatch(StoredAddress.fold(text)::contains);
+  }
+
   /** A PostgreSQL regular expression that matches the spellings of this mailbox. */
   public String pattern() {
     return new StoredAddress(spellings()).exactPattern();

@@ -18,6 +18,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.EventPublisher;
 import id.kabar.orders.order.history.OrderEvents;
+import id.kabar.orders.order.request.Warnings;
 import id.kabar.orders.origin.Origin;
 import id.kabar.orders.origin.RowOrigin;
 import id.kabar.orders.recovery.RecoveryState;
@@ -29,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.ErrorResponseException;
@@ -138,11 +140,7 @@ class RequestedEmails {
     if (order != null) {
       email.joinOrder(order, events.advance(order, email.eventId, email.createdAt));
     }
-    if (email.isErased(order)) {
-      warnings.add(ERASED);
-    } else if (email.isRedirected(request, order)) {
-      warnings.add(REDIRECTED);
-    }
+    warnAboutRecipient(email, request, order, warnings);
     if (order != null
         && order.status() != OrderStatus.PAID
         && email.kind.equals("receipt")
@@ -167,6 +165,19 @@ class RequestedEmails {
     return AcceptedEmail.of(email, order, warnings);
   }
 
+  private static void warnAboutRecipient(
+      EmailRequest email, SendEmail request, @Nullable Order order, List<InvalidField> warnings) {
+    if (email.isErased(order)) {
+      warnings.add(ERASED);
+    } else if (email.isRedirected(request, order)) {
+      warnings.add(REDIRECTED);
+    }
+    EmailAddress customer = order == null ? request.concerns() : order.customerEmail();
+    warnings.addAll(Warnings.ofIdentifier("key", request.key(), request.to(), customer));
+    warnings.addAll(
+        Warnings.ofIdentifier("reference", request.reference(), request.to(), customer));
+  }
+
   /** No secret is kept for longer than other data. */
   private Instant secretExpiry(SendEmail request, Origin origin, Instant now) {
     Instant createdAt = requireNonNullElse(origin.timeOf(null), now);
@@ -179,11 +190,7 @@ class RequestedEmails {
       EmailRequest email, SendEmail request, UUID namespace, List<InvalidField> warnings) {
     Order order = email.orderId == null ? null : orders.find(email.orderId);
     email.requireSameAs(request, order, namespace);
-    if (email.isErased(order)) {
-      warnings.add(ERASED);
-    } else if (email.isRedirected(request, order)) {
-      warnings.add(REDIRECTED);
-    }
+    warnAboutRecipient(email, request, order, warnings);
     boolean message = email.content() instanceof Content.Message;
     boolean secret = email.visibility() == Visibility.SECRET;
     // A mailer writes each message again, with other times and links, so that is no mistake.

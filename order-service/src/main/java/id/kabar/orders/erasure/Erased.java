@@ -23,6 +23,9 @@ record Erased(
         List<String> emailIds,
     @Schema(description = "The orders and emails that lost only this former address") int kept,
     @Schema(description = "The `kept` of notification-service's erasure") List<UUID> keptIds,
+    @Schema(description = Erased.UNFINISHED) List<FormerAddresses.Subject> unfinished,
+    @Schema(description = "The keys, references and order numbers that still contain the address")
+        int keysWithAddress,
     String message,
     @Schema(description = "The rows of the shop's outbox that were blanked or lost the address")
         int rows,
@@ -30,6 +33,8 @@ record Erased(
         @Nullable String shopOutboxPending) {
 
   static final String DONE = "The customer's personal data was erased.";
+  static final String UNFINISHED =
+      "The unpaid or unshipped orders, whose later emails are not sent after the erasure";
 
   Erased with(RowErasures.Result inShop) {
     return new Erased(
@@ -43,6 +48,8 @@ record Erased(
         emailIds,
         kept,
         keptIds,
+        unfinished,
+        keysWithAddress,
         message,
         inShop.rows(),
         inShop.pending());
@@ -59,7 +66,9 @@ record Erased(
         Stream.concat(orderIds.stream(), later.orderIds.stream()).toList(),
         Stream.concat(emailIds.stream(), later.emailIds.stream()).toList(),
         kept + later.kept,
-        later.keptIds,
+        Stream.concat(keptIds.stream(), later.keptIds.stream()).distinct().toList(),
+        Stream.concat(unfinished.stream(), later.unfinished.stream()).toList(),
+        Math.max(keysWithAddress, later.keysWithAddress), // both passes count those of kept orders
         DONE,
         rows,
         shopOutboxPending);

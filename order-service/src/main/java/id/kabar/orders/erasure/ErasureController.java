@@ -12,7 +12,6 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.security.Principal;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +29,9 @@ class ErasureController {
   @Schema(name = "Forget")
   record Forget(
       @Schema(example = "ani@example.com") String address,
-      @Schema(description = "Keeps the orders and emails that now have another address")
+      @Schema(
+              description =
+                  "true keeps the orders and emails that now have another address, and false erases them too. Required if there are any")
           @Nullable Boolean formerOnly) {
 
     EmailAddress validAddress() {
@@ -49,9 +50,6 @@ class ErasureController {
     }
   }
 
-  @Schema(name = "ErasurePreview")
-  record Preview(List<FormerAddresses.Subject> former) {}
-
   private final Erasures erasures;
   private final RowErasures rows;
 
@@ -68,9 +66,10 @@ class ErasureController {
   Erased forget(@RequestBody Forget request, Principal operator) {
     EmailAddress address = request.validAddress();
     boolean formerOnly = Boolean.TRUE.equals(request.formerOnly());
-    Erased erased = erasures.erase(address, formerOnly).with(rows.erase(address, formerOnly));
+    Erased erased =
+        erasures.erase(address, request.formerOnly()).with(rows.erase(address, formerOnly));
     if (erased.rows() > 0) { // the reader may have applied one of them in between
-      erased = erased.plus(erasures.erase(address, formerOnly));
+      erased = erased.plus(erasures.eraseNew(address, formerOnly));
     }
     log.info(
         "Operator {} erased a customer: {} orders, {} requested emails, {} attachments, {} events, {} stored responses, {} former addresses",
@@ -92,11 +91,11 @@ class ErasureController {
   }
 
   @Operation(
-      summary = "List the orders and emails that only formerly had an address",
+      summary = "Show what an erasure would do",
       description = "Requires operator credentials. Erases nothing.")
-  @ApiResponse(responseCode = "200", description = "What formerOnly would keep")
+  @ApiResponse(responseCode = "200", description = "What it would erase, and what it may keep")
   @PostMapping(path = "/erasures/preview", produces = "application/json")
-  Preview previewErasure(@RequestBody Forget request) {
-    return new Preview(erasures.formerlyAddressedTo(request.validAddress()));
+  ErasurePreview previewErasure(@RequestBody Forget request) {
+    return erasures.preview(request.validAddress(), Boolean.TRUE.equals(request.formerOnly()));
   }
 }

@@ -13,6 +13,51 @@ final class ErasureSql {
           + "or "
           + CustomerSql.HAS_ADDRESS;
 
+  /** The same with the {@link ExpiredOrders}. */
+  static final String ORDERS_OR_EXPIRED =
+      ORDERS_OF + "or id = any(:expired::uuid[]) and customer_email <> 'erased@kabar.invalid'";
+
+  /** Computes the digest of ErasedAddress here, so that only the matches leave the database. */
+  static final String EXPIRED_ORDERS =
+      """
+      select id, order_number, id || order_event_ids(id) as ids,
+             expired_emails is not null
+               and not exists (select from unnest(expired_emails) it where not starts_with(it, digest)) as own
+      from orders,
+           lateral (select encode(sha256(convert_to(coalesce(order_number, id::text) || chr(10), 'UTF8') || :mailbox), 'hex')) d (digest)
+      where data_expired_at is not null
+        and strpos(array_to_string(coalesce(expired_emails, former_emails), ' '), digest) > 0
+        and not exists (select from unnest(former_emails || customer_email::text) it where it ~ :pattern offset 0)
+      order by created_at
+      """;
+
+  /** Unpaid or unshipped, unless it is cancelled, fully refunded or expired. */
+  static final String UNFINISHED_ORDERS =
+      """
+      select id, order_number, null as kind, null as key
+      from orders o
+      where id = any(:orders::uuid[]) and expired_emails is null
+        and (status = 'PENDING' or status = 'PAID'
+          and refunded_amount < greatest(total_amount, 1)
+          and not exists (select from shipment where order_id = o.id)
+          and 'CANCELLED' is distinct from (
+            select type from order_change
+            where order_id = o.id and type in ('CANCELLED', 'REOPENED')
+            order by position desc limit 1))
+      order by created_at
+      """;
+
+  /** The identifiers that are never erased and may contain an address. */
+  static final String KEYS =
+      """
+      select key
+      from (select order_number from orders where id = any(:ids)
+            union all select reference from refund where order_id = any(:ids)
+            union all select reference from shipment where order_id = any(:ids)
+            union all select unnest(array[key, reference]) from email_request where id = any(:ids) or order_id = any(:ids)) kept (key)
+      where key ~ '@|%40'
+      """;
+
   /** Standalone emails, and those about other customers' orders. */
   static final String EMAILS_TO =
       """
@@ -51,9 +96,9 @@ final class ErasureSql {
 
   static final String ADDRESSES_OF_ORDERS =
       """
-      select order_number, unnest(former_emails || customer_email::text) as address
+      select order_number, unnest(coalesce(expired_emails, former_emails || customer_email::text)) as address
       from orders
-      where id = any(:orders::uuid[]) and order_number is not null and former_emails is not null
+      where id = any(:orders::uuid[]) and order_number is not null and coalesce(expired_emails, former_emails) is not null
       """;
 
   static final String ADDRESSES_OF_NUMBERS =
@@ -212,6 +257,12 @@ final class ErasureSql {
       from erased
       on conflict do nothing
       """;
+
+  /**
+   * An email to staff stores its customer only if the order had expired. No trigger clears that.
+   */
+  static final String CUSTOMER_OF_EMAILS =
+      "update email_request set concerns = null where order_id = any(:orders::uuid[]) and concerns is not null";
 
   static final String ATTACHMENTS_OF_EMAILS = "select erase_attachments(:events::uuid[])";
 

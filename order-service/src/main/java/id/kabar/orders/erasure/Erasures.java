@@ -1,12 +1,14 @@
 package id.kabar.orders.erasure;
 
 import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.toSet;
 
 import id.kabar.orders.customer.CustomerSql;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.customer.PersonalFields;
 import id.kabar.orders.erasure.FormerAddresses.Kept;
+import id.kabar.orders.erasure.FormerAddresses.Subject;
 import id.kabar.orders.recovery.ChangeType;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.rejection.RejectedReports;
@@ -28,6 +30,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.stereotype.Service;
@@ -61,7 +65,12 @@ class Erasures implements ChangeType {
   }
 
   /** A repeated one covers only what it found the first time, so the person's later orders stay. */
-  private record Request(EmailAddress customer, boolean formerOnly, UUID salt, boolean repeated) {}
+  private record Request(
+      EmailAddress customer,
+      boolean formerOnly,
+      ExpiredOrders expired,
+      UUID salt,
+      boolean repeated) {}
 
   private record Found(String id, OffsetDateTime createdAt, int version, String customerEmail) {}
 
@@ -90,6 +99,18 @@ class Erasures implements ChangeType {
           emails.stream().filter(not(Set.copyOf(earlier.emails)::contains)).toList());
     }
 
+    Matches except(List<Subject> kept) {
+      Set<String> ids = kept.stream().map(it -> it.id().toString()).collect(toSet());
+      return new Matches(
+          orders.stream().filter(it -> !ids.contains(it.id())).toList(),
+          emails.stream().filter(it -> !ids.contains(it.id())).toList());
+    }
+
+    Stream<UUID> ids() {
+      return Stream.concat(orders.stream().map(Found::id), emails.stream().map(FoundEmail::id))
+          .map(UUID::fromString);
+    }
+
     Optional<OffsetDateTime> oldest() {
       return Stream.concat(
               orders.stream().map(Found::createdAt), emails.stream().map(FoundEmail::createdAt))
@@ -103,16 +124,30 @@ class Erasures implements ChangeType {
     }
   }
 
-  /** The orders and emails that an erasure keeps only with {@code formerOnly}. */
-  List<FormerAddresses.Subject> formerlyAddressedTo(EmailAddress address) {
-    return former.list(address);
+  ErasurePreview preview(EmailAddress customer, boolean formerOnly) {
+    ExpiredOrders expired = ExpiredOrders.find(jdbc, customer);
+    List<Subject> others = former.list(customer, expired);
+    Matches all = find(new Request(customer, false, expired, UUID.randomUUID(), false), "");
+    Matches found = formerOnly ? all.except(others) : all;
+    return new ErasurePreview(
+        found.orders().size(), countEmails(found), others, unfinishedOrders(found));
   }
 
-  Erased erase(EmailAddress customer, boolean formerOnly) {
-    if (formerOnly) {
-      former.requireNoDoubt(customer);
+  /** Without {@code formerOnly}, it erases nothing unless both values have the same result. */
+  Erased erase(EmailAddress customer, @Nullable Boolean formerOnly) {
+    ExpiredOrders expired = ExpiredOrders.find(jdbc, customer);
+    if (formerOnly == null) {
+      former.requireNone(customer, expired);
+    } else if (formerOnly) {
+      former.requireNoDoubt(customer, expired);
     }
-    return erase(new Request(customer, formerOnly, UUID.randomUUID(), false));
+    boolean keep = Boolean.TRUE.equals(formerOnly);
+    return erase(new Request(customer, keep, expired, UUID.randomUUID(), false));
+  }
+
+  /** Erases what has arrived since the same request's first pass, which cannot have expired. */
+  Erased eraseNew(EmailAddress customer, boolean formerOnly) {
+    return erase(new Request(customer, formerOnly, ExpiredOrders.NONE, UUID.randomUUID(), false));
   }
 
   @Override
@@ -153,13 +188,17 @@ class Erasures implements ChangeType {
             .filter(it -> ErasedAddress.matches(digest, it, salt))
             .findAny()
             .orElse(EmailAddress.ERASED);
-    return new Request(customer, row.getBoolean("former_only"), UUID.fromString(salt), true);
+    return new Request(
+        customer, row.getBoolean("former_only"), ExpiredOrders.NONE, UUID.fromString(salt), true);
   }
 
   private Erased erase(Request request) {
     EmailAddress customer = request.customer();
     // First, so that the address no longer leads to what is kept.
-    Kept kept = request.formerOnly() ? former.erase(customer) : former.keptBefore(customer);
+    Kept kept =
+        request.formerOnly()
+            ? former.erase(customer, request.expired())
+            : former.keptBefore(customer, request.expired());
     OffsetDateTime begun = OffsetDateTime.now(ZoneOffset.UTC);
     Matches found = find(request, "");
     int events =
@@ -176,7 +215,8 @@ class Erasures implements ChangeType {
   }
 
   private Matches find(Request request, String lock) {
-    String ordersOf = (request.repeated() ? ErasureSql.LISTED_ORDERS : ErasureSql.ORDERS_OF) + lock;
+    String ordersOf =
+        (request.repeated() ? ErasureSql.LISTED_ORDERS : ErasureSql.ORDERS_OR_EXPIRED) + lock;
     String emailsTo = (request.repeated() ? ErasureSql.LISTED_EMAILS : ErasureSql.EMAILS_TO) + lock;
     EmailAddress customer = request.customer();
     Map<String, Object> address =
@@ -185,6 +225,8 @@ class Erasures implements ChangeType {
             customer.spellings(),
             "pattern",
             customer.pattern(),
+            "expired",
+            request.expired().erasedBy(request.formerOnly()),
             "salt",
             request.salt());
     List<Found> orders = jdbc.sql(ordersOf).params(address).query(Found.class).list();
@@ -202,7 +244,9 @@ class Erasures implements ChangeType {
     EmailAddress customer = request.customer();
     SessionTimeouts.applyToTransaction(longRunning);
     Matches found = find(request, ErasureSql.LOCKED);
-    int emails = count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
+    int emails = countEmails(found);
+    List<Subject> unfinished = unfinishedOrders(found);
+    int keys = countKeysWith(customer, Stream.concat(found.ids(), kept.ids().stream()));
     int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
     UUID[] addresses = addressIds(found, request.salt());
     statement(CustomerSql.BLANK_ORDERS, found)
@@ -210,6 +254,7 @@ class Erasures implements ChangeType {
         .param("digests", new String[0])
         .param("expiredAt", null, Types.TIMESTAMP_WITH_TIMEZONE)
         .update();
+    statement(ErasureSql.CUSTOMER_OF_EMAILS, found).update();
     statement(ErasureSql.ATTACHMENTS_OF_EMAILS, found).query().singleRow();
     int responses = statement(ErasureSql.RESPONSES, found).update();
     int lateEvents = eraseWaitingEvents(found); // a replay may have put some back
@@ -246,8 +291,10 @@ class Erasures implements ChangeType {
         found.emails().stream().map(FoundEmail::id).toList(),
         kept.count(),
         kept.ids(),
+        unfinished,
+        keys,
         found.isEmpty() && kept.count() == 0
-            ? "No order has this address, and no email was requested for it. Check its spelling; it may also have been erased before, or have expired."
+            ? "No order has this address, and no email was requested for it. Check its spelling; it may also have been erased before, or its standalone emails may have expired."
             : Erased.DONE,
         0,
         null);
@@ -270,6 +317,22 @@ class Erasures implements ChangeType {
     return statement(ErasureSql.PUBLISHED_EVENTS, found)
         .param("since", since.minus(CLOCK_SKEW))
         .update();
+  }
+
+  private List<Subject> unfinishedOrders(Matches found) {
+    return statement(ErasureSql.UNFINISHED_ORDERS, found)
+        .query(new DataClassRowMapper<>(Subject.class))
+        .list();
+  }
+
+  private int countKeysWith(EmailAddress customer, Stream<UUID> ids) {
+    var keys = jdbc.sql(ErasureSql.KEYS).param("ids", ids.toArray(UUID[]::new));
+    return (int)
+        keys.query((row, _) -> row.getString(1)).list().stream().filter(customer::isPartOf).count();
+  }
+
+  private int countEmails(Matches found) {
+    return count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
   }
 
   private int count(String sql, Matches found) {

@@ -30,9 +30,10 @@ final class FormerAddressSql {
       """
       select id, order_number, null as kind, null as key
       from orders
-      where failed_corrections(order_number) <> '{}' and
+      where failed_corrections(order_number) <> '{}' and (id = any(:expired::uuid[]) or
       """
-          + CustomerSql.HAS_ADDRESS;
+          + CustomerSql.HAS_ADDRESS
+          + ")";
 
   /** An order's email to another recipient does not follow the order's address. */
   private static final String READDRESS =

@@ -1,5 +1,7 @@
 package id.kabar.orders.erasure;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
@@ -23,7 +25,12 @@ record FormerAddresses(JdbcClient jdbc) {
 
   @Schema(name = "FormerlyAddressed", description = "An order, or a requested email")
   record Subject(
-      UUID id, @Nullable String orderNumber, @Nullable String kind, @Nullable String key) {}
+      UUID id, @Nullable String orderNumber, @Nullable String kind, @Nullable String key) {
+
+    String describe() {
+      return kind != null ? "email " + id : "order " + requireNonNullElse(orderNumber, id);
+    }
+  }
 
   /**
    * The counts omit what an earlier erasure has done.
@@ -41,20 +48,34 @@ record FormerAddresses(JdbcClient jdbc) {
       ErasedAddress replacement,
       boolean stored) {}
 
-  List<Subject> list(EmailAddress address) {
-    return Stream.concat(
-            find(address).stream().filter(Found::stored).map(Found::subject),
-            inDoubt(address).stream())
+  List<Subject> list(EmailAddress address, ExpiredOrders expired) {
+    return Stream.of(
+            find(address).stream().filter(Found::stored).map(Found::subject).toList(),
+            expired.former(),
+            inDoubt(address, expired))
+        .flatMap(List::stream)
         .toList();
   }
 
   /** What earlier erasures have kept. Its events may still arrive with the address. */
-  Kept keptBefore(EmailAddress address) {
-    return new Kept(0, 0, 0, ids(find(address).stream().filter(it -> !it.stored())));
+  Kept keptBefore(EmailAddress address, ExpiredOrders expired) {
+    Stream<Found> erasedAlone = find(address).stream().filter(it -> !it.stored());
+    return new Kept(
+        0, 0, 0, ids(erasedAlone.filter(it -> !expired.former().contains(it.subject()))));
   }
 
-  void requireNoDoubt(EmailAddress address) {
-    List<Subject> inDoubt = inDoubt(address);
+  /** For a request that does not say whether they are erased or kept. */
+  void requireNone(EmailAddress address, ExpiredOrders expired) {
+    List<Subject> all = list(address, expired);
+    if (!all.isEmpty()) {
+      throw Problem.FORMER_ADDRESS.exception(
+          "The address of %s was corrected, so it may belong to another person. Nothing was erased. Repeat the request with formerOnly: true keeps such orders and emails and erases only this address from them; false erases them too and stops their emails. POST /erasures/preview lists them all."
+              .formatted(all.getFirst().describe()));
+    }
+  }
+
+  void requireNoDoubt(EmailAddress address, ExpiredOrders expired) {
+    List<Subject> inDoubt = inDoubt(address, expired);
     if (!inDoubt.isEmpty()) {
       throw Problem.ADDRESS_IN_DOUBT.exception(
           "Order %s still has this address, because its correction failed. Nothing was erased. Correct its address or dismiss the failed row, then repeat the erasure."
@@ -63,7 +84,7 @@ record FormerAddresses(JdbcClient jdbc) {
   }
 
   /** Needs no lock, because no new event or response gets a former address. */
-  Kept erase(EmailAddress address) {
+  Kept erase(EmailAddress address, ExpiredOrders expired) {
     List<Found> all = find(address);
     List<Found> stored = all.stream().filter(Found::stored).toList();
     int events = 0;
@@ -87,11 +108,17 @@ record FormerAddresses(JdbcClient jdbc) {
     }
     // Also after an earlier erasure, because the shop may still write the address into messages.
     all.forEach(found -> new MimeRecipients(jdbc, address).eraseFrom(found.subject().id()));
-    return new Kept(stored.size(), events, responses, ids(all.stream()));
+    // An expired order counts each time, because a restore can bring its address back.
+    return new Kept(
+        stored.size() + expired.former().size(),
+        events,
+        responses,
+        Stream.concat(ids(all.stream()).stream(), expired.keptIds().stream()).distinct().toList());
   }
 
-  private List<Subject> inDoubt(EmailAddress address) {
+  private List<Subject> inDoubt(EmailAddress address, ExpiredOrders expired) {
     return jdbc.sql(FormerAddressSql.IN_DOUBT)
+        .param("expired", expired.own().toArray(UUID[]::new))
         .param("spellings", address.spellings())
         .param("pattern", address.pattern())
         .query(new DataClassRowMapper<>(Subject.class))

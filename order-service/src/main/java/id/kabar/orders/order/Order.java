@@ -650,7 +650,7 @@ public class Order implements Persistable<UUID> {
     return recipient.isExpired();
   }
 
-  /** An erasure finds an order by its address, so it would miss the data of one that has none. */
+  /** Neither an erased nor an expired order expires again, so it would keep new data forever. */
   private boolean takesPersonalData() {
     return !recipient.isErased() && !recipient.isExpired();
   }

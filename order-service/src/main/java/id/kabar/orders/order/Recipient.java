@@ -55,7 +55,7 @@ record Recipient(
     return new Recipient(address.value(), all().map(EmailAddress::value).distinct().toList(), null);
   }
 
-  /** An expired order takes only the digest, because no erasure would find the address. */
+  /** An expired order takes only the digest, because it would keep the address forever. */
   Recipient withFormer(EmailAddress address, String salt) {
     if (expiredEmails == null) {
       return correctedTo(address).correctedTo(current());

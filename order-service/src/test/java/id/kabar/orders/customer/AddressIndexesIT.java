@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
@@ -68,7 +69,9 @@ class AddressIndexesIT {
   @CsvSource({
     "search.SearchSql, BY_ADDRESS",
     "search.SearchSql, BY_BEGINNING_OF_ADDRESS",
-    "erasure.ErasureSql, ORDERS_OF",
+    "erasure.ErasureSql, ORDERS_OR_EXPIRED",
+    "erasure.ErasureSql, UNFINISHED_ORDERS",
+    "erasure.ErasureSql, KEYS",
     "erasure.ErasureSql, EMAILS_TO",
     "erasure.ErasureSql, REASONS",
     "erasure.FormerAddressSql, CANDIDATES",
@@ -157,6 +160,8 @@ class AddressIndexesIT {
                   .param("built", true)
                   .param("limit", 21)
                   .param("orders", new String[0])
+                  .param("expired", new UUID[] {UUID.randomUUID()})
+                  .param("ids", new UUID[] {UUID.randomUUID()})
                   .param("names", new String[] {"3", "note/3"})
                   .param("number", "100")
                   .param("email", "note/100")

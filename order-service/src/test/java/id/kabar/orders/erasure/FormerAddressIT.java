@@ -103,7 +103,82 @@ class FormerAddressIT {
   }
 
   @Test
-  void withoutTheOptionTheOrderIsErasedAndItsReportsGetAWarning() {
+  void erasureWithoutAChoiceIsRejectedAndChangesNothing() {
+    String corrected = post("/payments", ORDER).text("id");
+    post("/corrections", CORRECTION);
+    String own = shop.placeOrder(text("wrong#@example.com"));
+
+    Shop.Response rejected =
+        post("/erasures", "{'address': 'wrong#@example.com'}", Shop.operator());
+
+    assertThat(rejected.status()).isEqualTo(409);
+    assertThat(rejected.type()).isEqualTo("former-address");
+    assertThat(rejected.text("detail")).contains(unique, "formerOnly", "true", "false");
+    assertThat(shop.get("/orders/" + own).body()).contains(text("wrong#@"));
+    assertThat(shop.get("/orders/" + corrected).body()).contains(text("right#@"));
+    assertThat(preview("wrong")).containsExactly(corrected);
+  }
+
+  @Test
+  void previewAndResultNameTheOrdersThatMayGetMoreEmails() {
+    String order =
+        "{'orderNumber': '#%s', 'customerEmail': 'right#@example.com', 'totalAmount': 9}";
+    List.of("unpaid", "cancelled").forEach(it -> post("/orders", order.formatted(it)));
+    List.of("unshipped", "shipped", "refunded", "revoked")
+        .forEach(it -> post("/payments", order.formatted(it)));
+    post("/cancellations", "{'orderNumber': '#cancelled'}");
+    post("/cancellations", "{'orderNumber': '#revoked', 'notify': false}");
+    post("/shipments", "{'orderNumber': '#shipped', 'reference': 'P'}");
+    post("/refunds", "{'orderNumber': '#refunded', 'reference': 'R', 'amount': 9}");
+
+    Shop.Response preview =
+        post("/erasures/preview", "{'address': 'right#@example.com'}", Shop.operator());
+
+    assertThat(List.of(preview, erase("right", false)))
+        .allSatisfy(
+            it -> {
+              assertThat(it.json().path("unfinished").findValuesAsString("orderNumber"))
+                  .containsExactly(text("#unpaid"), text("#unshipped"));
+              assertThat(it.text("orders")).isEqualTo("6");
+            });
+  }
+
+  @Test
+  void previewWithFormerOnlyOmitsTheKeptOrders() {
+    post("/orders", ORDER);
+    post("/corrections", CORRECTION);
+
+    assertThat(List.of(false, true))
+        .map(it -> "{'address': 'wrong#@example.com', 'formerOnly': " + it + "}")
+        .map(it -> post("/erasures/preview", it, Shop.operator()).json())
+        .map(it -> it.path("orders").asInt(0) + " " + it.path("unfinished").size())
+        .containsExactly("1 1", "0 0");
+  }
+
+  @Test
+  void identifiersWithTheAddressGetAWarningAndAreCountedAsRemaining() {
+    String number = "'orderNumber': 'N-right#@example.com'";
+    String to = "'kind': 'a', 'to': 'right#@example.com'";
+    List<Shop.Response> accepted =
+        List.of(
+            post(
+                "/payments",
+                "{" + number + ", 'customerEmail': 'right#@example.com', 'totalAmount': 9}"),
+            post("/refunds", "{" + number + ", 'reference': 'right#@example.com', 'amount': 1}"),
+            post("/shipments", "{" + number + ", 'reference': 'right#%40example.com/1'}"),
+            post("/emails", "{" + number + ", 'kind': 'b', 'key': 'right#@example.com'}"),
+            post("/emails", "{" + to + ", 'key': 'welcome-Right#@example.com'}"),
+            post("/emails", "{" + to + ", 'key': '#', 'reference': 'right#@example.com'}"),
+            post("/emails", "{" + to + ", 'key': '#@shop.example'}"));
+
+    assertThat(accepted)
+        .map(it -> String.join(" ", it.json().path("warnings").findValuesAsString("field")))
+        .containsExactly("orderNumber", "reference", "reference", "key", "key", "reference", "");
+    assertThat(erase("right", false).text("keysWithAddress")).isEqualTo("6");
+  }
+
+  @Test
+  void fullErasureErasesTheOrderAndItsReportsGetAWarning() {
     String order = post("/orders", ORDER).text("id");
     post("/corrections", CORRECTION);
 

@@ -13,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.context.TestPropertySource;
@@ -24,6 +26,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class PersonalDataExpiryIT {
 
   private static final String EXPIRED = "expired@kabar.invalid";
+  private static final String ERASED = "erased@kabar.invalid";
 
   /** Every personal field has the word "private". */
   private static final String ORDER =
@@ -248,20 +251,51 @@ class PersonalDataExpiryIT {
   }
 
   @Test
-  void erasureFindsNoExpiredOrderAndAnErasedOneStaysErased() {
-    String expired = pay("").text("id");
+  void erasedOrderStaysErased() {
     String erased = shop.placeOrder("erased@example.com");
     erase("erased@example.com");
     expireAfter(366);
 
-    assertThat(erase("private@example.com").text("orders")).isEqualTo("0");
     assertThat(erase("Expired@kabar.invalid").status()).isEqualTo(400);
-    assertThat(addressOf(expired)).isEqualTo(EXPIRED);
-    assertThat(addressOf(erased)).isEqualTo("erased@kabar.invalid");
+    assertThat(addressOf(erased)).isEqualTo(ERASED);
+  }
 
-    correct("private");
-    assertThat(erase("private@example.com").text("orders")).isEqualTo("1");
-    assertThat(recipientsOfEvents(expired)).containsExactly("erased@kabar.invalid");
+  @Test
+  void erasureFindsExpiredOrdersInAnySpellingSoThatNoCorrectionRevivesThem() {
+    String numbered = pay("").text("id");
+    correct("Private"); // the same mailbox
+    String unnumbered = shop.placeOrder("zoë@bücher.example");
+    String other = shop.placeOrder("other@example.com");
+    expireAfter(366);
+
+    assertThat(erase("private@example.com").text("orderIds/0")).isEqualTo(numbered);
+    assertThat(erase("ZOË@xn--bcher-kva.example", true).text("orderIds/0")).isEqualTo(unnumbered);
+
+    assertThat(List.of(numbered, unnumbered, other))
+        .map(this::addressOf)
+        .containsExactly(ERASED, ERASED, EXPIRED);
+    String correction = "{'orderNumber': 'N-1', 'customerEmail': 'private@example.com'}";
+    assertThat(shop.report("/corrections", correction).type()).isEqualTo("customer-erased");
+    assertThat(erase("private@example.com").text("orders")).as("a repeat").isEqualTo("0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, private", "true, right", "false, private"})
+  void expiredOrderWithSeveralAddressesOnlyFormerlyHadEach(boolean correctedFirst, String name) {
+    String id = pay("").text("id");
+    List<Runnable> steps = List.of(() -> correct("right"), () -> expireAfter(366));
+    (correctedFirst ? steps : steps.reversed()).forEach(Runnable::run);
+    String address = name + "@example.com";
+
+    assertThat(erase(address).type()).isEqualTo("former-address");
+
+    Response kept = erase(address, true);
+    assertThat(kept.text("kept")).isEqualTo("1");
+    assertThat(kept.text("keptIds/0")).isEqualTo(id);
+    assertThat(addressOf(id)).isNotEqualTo(ERASED);
+
+    assertThat(erase(address, false).json().get("keptIds")).isEmpty();
+    assertThat(addressOf(id)).isEqualTo(ERASED);
   }
 
   @Test
@@ -350,6 +384,11 @@ class PersonalDataExpiryIT {
 
   private Response erase(String address) {
     return shop.post("/erasures", "{\"address\": \"" + address + "\"}", Shop.operator());
+  }
+
+  private Response erase(String address, boolean formerOnly) {
+    String request = "{\"address\": \"%s\", \"formerOnly\": %s}".formatted(address, formerOnly);
+    return shop.post("/erasures", request, Shop.operator());
   }
 
   private Response underKey(List<String> report) {

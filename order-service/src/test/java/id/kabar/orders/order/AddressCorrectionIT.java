@@ -112,7 +112,10 @@ class AddressCorrectionIT {
     String requested = byFormer ? wrong : right;
 
     Response erased =
-        shop.post("/erasures", "{\"address\": \"" + requested + "\"}", Shop.operator());
+        shop.post(
+            "/erasures",
+            "{\"address\": \"" + requested + "\", \"formerOnly\": false}",
+            Shop.operator());
 
     assertThat(erased.text("orderIds/0")).isEqualTo(id);
     assertThat(erased.body())

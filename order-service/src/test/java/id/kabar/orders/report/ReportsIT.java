@@ -55,7 +55,7 @@ class ReportsIT {
     rows.accept(ACCEPTED);
     assertThat(order().get("customerEmail").asString()).startsWith("support");
 
-    String erasure = json("{'address': '#@example.com'}");
+    String erasure = json("{'address': '#@example.com', 'formerOnly': false}");
     assertThat(shop.post("/erasures", erasure, Shop.operator()).status()).isEqualTo(200);
     rows.accept(
         new Outcome.Accepted(

@@ -168,7 +168,8 @@ class SearchIT {
     assertThat(found.at("/emails/0/recipient").asString()).isEqualTo(address);
     assertThat(ids(address)).contains(order);
 
-    shop.post("/erasures", "{\"address\": \"" + address + "\"}", Shop.operator());
+    shop.post(
+        "/erasures", "{\"address\": \"" + address + "\", \"formerOnly\": false}", Shop.operator());
 
     assertThat(shop.get(path).body()).contains(upper).doesNotContain("@");
     assertThat(search(upper).toString()).contains(order).doesNotContain("@");

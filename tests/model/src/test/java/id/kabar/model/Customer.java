@@ -89,18 +89,13 @@ final class Customer {
         .toList();
   }
 
-  /** Those of them that have not expired, and by which an erasure finds the order. */
-  List<String> unexpiredAddresses() {
-    return reports.stream()
-        .filter(each -> each.inKabar && each.setsAddress() && !each.hasExpiredData())
-        .filter(each -> !hasOnceExpired() || (each.is(Report.Type.CORRECTION) && !isExpired()))
-        .map(Report::address)
-        .toList();
-  }
-
   /** Whether their order or standalone email has expired, and no correction has followed. */
   boolean isExpired() {
     return hasOnceExpired() && latestCorrectionInKabar().map(Report::hasExpiredData).orElse(true);
+  }
+
+  boolean isExpiredStandaloneEmail() {
+    return !hasOrder() && isExpired();
   }
 
   boolean hasOnceExpired() {

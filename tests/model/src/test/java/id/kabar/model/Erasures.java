@@ -81,9 +81,8 @@ final class Erasures {
   private Optional<String> formerAddressOf(Customer customer) {
     return customer
         .formerAddress()
-        .filter(customer.unexpiredAddresses()::contains)
-        .filter(
-            former -> entrances.addressOf(customer).filter(it -> !it.equals(former)).isPresent());
+        .filter(customer.addressesInKabar()::contains)
+        .filter(former -> !entrances.isUnknown(customer) && !former.equals(addressOf(customer)));
   }
 
   /** The customer names the address at which they receive their email. */
@@ -91,6 +90,7 @@ final class Erasures {
     return customer
         .rightAddress
         .or(() -> entrances.addressOf(customer).filter(_ -> !customer.isExpired()))
+        .or(() -> lastAddressOfExpiredOrder(customer))
         .or(() -> successorOfErasedRecipient(customer))
         .or(
             () ->
@@ -99,6 +99,14 @@ final class Erasures {
                     .map(Report::address)
                     .findFirst())
         .orElseGet(customer::address);
+  }
+
+  private static Optional<String> lastAddressOfExpiredOrder(Customer customer) {
+    return customer
+        .latestCorrectionInKabar()
+        .map(Report::address)
+        .or(() -> customer.addressesInKabar().stream().findFirst())
+        .filter(_ -> customer.isExpired());
   }
 
   /** A restore can lose the erasure, and recover the email from the row that it has readdressed. */
@@ -133,7 +141,8 @@ final class Erasures {
         erasureOf(other, address, formerOnly).ifPresent(covered::add);
       }
     }
-    List<Report> missed = covered.stream().filter(each -> each.customer.isExpired()).toList();
+    List<Report> missed =
+        covered.stream().filter(each -> each.customer.isExpiredStandaloneEmail()).toList();
     covered.removeAll(missed);
     missed.forEach(each -> each.state = State.ABANDONED);
     List<Customer> unknown =
@@ -160,7 +169,7 @@ final class Erasures {
       if (each.is(ERASURE)) {
         dismissUnconnectedRows(each.customer, address);
         dismissDisputedRows(each.customer);
-      } else {
+      } else if (!each.customer.isExpired()) { // which has no address to put into its rows
         noteReaddressedRows(each);
       }
     }
@@ -170,15 +179,11 @@ final class Erasures {
     covered.stream().filter(each -> each.is(ERASURE)).forEach(this::checkNotRetried);
   }
 
-  /** Limit: an erasure cannot find an expired order, so the manual forbids correcting it. */
+  /** Limit: an expired standalone email keeps no digest, so an erasure cannot find it. */
   private void noteMissed(Report erasure, String address) {
-    Customer customer = erasure.customer;
     erasure.missed = true;
     if (erasure.is(ERASURE)) {
-      operator.failedCorrections().stream()
-          .filter(each -> each.customer == customer)
-          .forEach(operator::dismiss);
-      guarantees.privacy.checkMissedErasure(customer, address);
+      guarantees.privacy.checkMissedErasure(erasure.customer, address);
     }
   }
 
@@ -267,8 +272,19 @@ final class Erasures {
         entrances.isUnknown(other)
             ? other.reports.stream()
                 .anyMatch(each -> each.isOpenRow() && address.equals(each.address()))
-            : other.unexpiredAddresses().contains(address) || address.equals(addressOf(other));
-    if (!hasHadIt || other.hasInKabar(ERASURE) || other.hasErasedInKabar(address)) {
+            : other.addressesInKabar().contains(address) || address.equals(addressOf(other));
+    // Limit: after an expiry, an erased former address has the same digest as any other.
+    boolean foundAgain = !formerOnly && other.hasOnceExpired();
+    // Limit: the digests do not show that this was the last of an expired order's addresses.
+    boolean keptAsFormer =
+        formerOnly
+            && other.isExpired()
+            && address.equals(addressOf(other))
+            && !other.addressesInKabar().stream().allMatch(address::equals);
+    if (!hasHadIt
+        || other.hasInKabar(ERASURE)
+        || (other.hasErasedInKabar(address) && !foundAgain)
+        || keptAsFormer) {
       return Optional.empty();
     }
     boolean kept = formerOnly && other.has(CORRECTION) && !address.equals(addressOf(other));
@@ -280,8 +296,7 @@ final class Erasures {
   private boolean request(String address, boolean formerOnly) {
     world.relay.publish();
     var reply =
-        world.orderService.post(
-            formerOnly ? "/erasures/former-only" : "/erasures", Map.of("address", address));
+        world.orderService.post("/erasures", Map.of("address", address, "formerOnly", formerOnly));
     if (formerOnly
         && reply.isProblem("address-in-doubt")
         && shop.customers().stream()

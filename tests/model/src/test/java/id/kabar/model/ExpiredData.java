@@ -140,7 +140,7 @@ final class ExpiredData {
     }
   }
 
-  /** An erasure that misses the order still finds the waiting emails and dead letters. */
+  /** An erasure that misses a standalone email still finds the waiting emails and dead letters. */
   private void checkNotErased(Customer customer) {
     String erasedIds =
         world

@@ -107,7 +107,7 @@ final class Report {
   /** When its personal data in {@code orders} last expired; null if it has not. */
   Instant dataExpiredAt;
 
-  /** Whether this erasure has found nothing, because the customer's data had expired. */
+  /** Whether this erasure has found nothing, because their standalone email had expired. */
   boolean missed;
 
   /** Since when the shop's table keeps this requested correction or erasure. */

@@ -109,20 +109,9 @@ final class Restores {
         lose(report);
       }
     }
-    oweMissedErasures();
     shop.noteForgottenCorrections(); // the reader polls before this step ends
     shop.customers().forEach(each -> each.rightAddress = Optional.empty());
     noteLostEvents();
-  }
-
-  /** Limit: a restore brings expired data back, so an operator repeats the erasure. */
-  private void oweMissedErasures() {
-    for (Report erasure : shop.reports()) {
-      if (erasure.missed && !erasure.customer.hasOnceExpired()) {
-        erasure.missed = false;
-        erasure.state = State.OWED;
-      }
-    }
   }
 
   private void lose(Report report) {

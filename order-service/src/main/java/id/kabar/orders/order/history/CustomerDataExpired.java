@@ -13,7 +13,7 @@ public final class CustomerDataExpired extends RuntimeException {
     super(
         "The customer's data of order "
             + event.aggregateId()
-            + " has expired, so nothing was recorded or sent. Unless the customer was erased, correct the order's address, even to the same one, with POST /corrections or `kabar order ID --correct-address`, and then retry this report."
+            + " has expired, so nothing was recorded or sent. Correct the order's address, even to the same one, with POST /corrections or `kabar order ID --correct-address`, and then retry this report."
             + (event instanceof EmailRequested ? " Or omit orderNumber, and give `to`." : ""));
   }
 }

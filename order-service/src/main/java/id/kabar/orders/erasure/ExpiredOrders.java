@@ -1,0 +1,49 @@
+package id.kabar.orders.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.erasure.FormerAddresses.Subject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * The orders in which an expiry has left only a digest of an address. The digests do not show which
+ * address was the last one, so an order with several counts as one that only formerly had it.
+ *
+ * @param own those that never had another address
+ * @param former the others, including those that were corrected after their expiry
+ * @param keptIds the ids of the former ones and of their events
+ */
+record ExpiredOrders(List<UUID> own, List<Subject> former, List<UUID> keptIds) {
+
+  static final ExpiredOrders NONE = new ExpiredOrders(List.of(), List.of(), List.of());
+
+  /** Reads every order, because each has its own salt. Call it outside a transaction. */
+  static ExpiredOrders find(JdbcClient jdbc, EmailAddress address) {
+    var found = new ExpiredOrders(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    jdbc.sql(ErasureSql.EXPIRED_ORDERS)
+        .param("mailbox", address.mailbox().getBytes(UTF_8))
+        .param("pattern", address.pattern())
+        .query(
+            row -> {
+              UUID id = row.getObject("id", UUID.class);
+              if (row.getBoolean("own")) {
+                found.own.add(id);
+              } else {
+                found.former.add(new Subject(id, row.getString("order_number"), null, null));
+                found.keptIds.addAll(List.of((UUID[]) row.getArray("ids").getArray()));
+              }
+            });
+    return found;
+  }
+
+  /** The ids of those that an erasure covers entirely. */
+  UUID[] erasedBy(boolean formerOnly) {
+    return Stream.concat(own.stream(), former.stream().filter(_ -> !formerOnly).map(Subject::id))
+        .toArray(UUID[]::new);
+  }
+}
