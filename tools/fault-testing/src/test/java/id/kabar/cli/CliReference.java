@@ -120,9 +120,11 @@ final class CliReference {
             ? String.join(", ", option.names())
                 + (option.arity().max() > 0 ? " " + option.paramLabel() : "")
             : argument.paramLabel();
+    // picocli marks every option of an exclusive group as required, even if the group is optional.
+    boolean required = argument.required() && argument.group() == null;
     return row(
         "`" + syntax + "`",
-        String.join(" ", argument.description()) + (argument.required() ? " Required." : ""));
+        String.join(" ", argument.description()) + (required ? " Required." : ""));
   }
 
   private static String table(String heading, Stream<String> rows) {

@@ -6,13 +6,12 @@ import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
-import java.io.Console;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,8 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
     name = "erase",
     description = {
       "Erase a customer's personal data from both databases.",
-      "The orders remain, anonymized, and waiting emails are not sent. Lists the copies that it cannot erase. Safe to repeat.",
-      "On a terminal, it first lists the orders that only formerly had the address, and asks whether to keep them."
+      "The orders remain, pseudonymized, and waiting emails are not sent. Lists the copies that it cannot erase. Safe to repeat.",
+      "On a terminal, it first asks about the orders that only formerly had the address, and about unpaid or unshipped ones.",
+      "Elsewhere, it erases nothing if an order only formerly had the address, unless you add --former-only or --all."
     })
 public final class Erase implements Callable<Integer> {
 
@@ -49,61 +49,73 @@ public final class Erase implements Callable<Integer> {
   @Option(names = "--require-match", description = "Exit with 1 if nothing matched the address.")
   private boolean requireMatch;
 
-  @Option(
-      names = "--former-only",
-      description =
-          "Keep the orders and emails that now have another address, and erase only this address from them.")
-  private boolean formerOnly;
+  @Option(names = "--dry-run", description = "Show what it would erase, and change nothing.")
+  private boolean dryRun;
+
+  @ArgGroup private Scope scope = new Scope();
+
+  static final class Scope {
+
+    @Option(
+        names = "--former-only",
+        description =
+            "Keep the orders and emails that now have another address, and erase only this address from them.")
+    private boolean formerOnly;
+
+    @Option(
+        names = "--all",
+        description = "Also erase the orders and emails that now have another address.")
+    private boolean all;
+  }
 
   @Override
   public Integer call() {
+    if (dryRun && requireMatch) {
+      throw new IllegalArgumentException(
+          "--require-match needs an erasure, because --dry-run searches only the orders and requested emails.");
+    }
     try (Deployment deployment = call.deployment()) {
       ServiceClient orders = deployment.operator(OperatorApi.ORDER_SERVICE);
-      Console console =
-          Optional.ofNullable(System.console()).filter(Console::isTerminal).orElse(null);
-      if (!formerOnly && !call.printsJson() && console != null) {
-        formerOnly =
-            asksToKeep(orders, address, text -> String.valueOf(console.readLine("%s", text)));
+      if (dryRun) {
+        ErasurePreview preview = ErasurePreview.of(orders, address, scope.formerOnly);
+        call.print(preview.response(), _ -> preview.print());
+        return 0;
       }
-      ObjectNode result = erase(orders, deployment.operator(OperatorApi.NOTIFICATION_SERVICE));
+      ServiceClient notifications = deployment.operator(OperatorApi.NOTIFICATION_SERVICE);
+      decide(orders, address, scope, terminal());
+      ObjectNode result = erase(orders, notifications);
       boolean matched = COUNTS.stream().anyMatch(count -> result.at(count).asLong(0) > 0);
       call.print(result.put("matched", matched), this::print);
       return requireMatch && !matched ? 1 : 0;
     }
   }
 
-  /** Returns whether the operator keeps the orders that only formerly had the address. */
-  static boolean asksToKeep(ServiceClient orders, String address, UnaryOperator<String> prompt) {
-    JsonNode former = orders.post("/erasures/preview", Map.of("address", address)).path("former");
-    if (former.isEmpty()) {
-      return false;
-    }
-    var question =
-        new StringBuilder(
-            "The address of these was corrected, so they may belong to another person:\n");
-    former.forEach(each -> question.append("  ").append(describe(each)).append('\n'));
-    question.append(
-        "Type keep to erase only the address from them, or erase to erase them too and stop their emails: ");
-    return switch (prompt.apply(question.toString()).strip().toLowerCase(Locale.ROOT)) {
-      case "keep" -> true;
-      case "erase" -> false;
-      default ->
-          throw new IllegalArgumentException(
-              "Nothing was erased. Repeat the command, and type keep or erase.");
-    };
+  private Optional<UnaryOperator<String>> terminal() {
+    return Optional.ofNullable(System.console())
+        .filter(console -> console.isTerminal() && !call.printsJson())
+        .map(console -> text -> String.valueOf(console.readLine("%s", text)));
   }
 
-  private static String describe(JsonNode subject) {
-    return subject.hasNonNull("kind")
-        ? "email " + subject.path("kind").asString() + " " + subject.path("key").asString()
-        : "order "
-            + subject.path(subject.hasNonNull("orderNumber") ? "orderNumber" : "id").asString();
+  /** Completes the scope, or throws. Version 0.11.0 of order-service would not require it. */
+  static void decide(
+      ServiceClient orders, String address, Scope scope, Optional<UnaryOperator<String>> terminal) {
+    ErasurePreview preview = ErasurePreview.of(orders, address, scope.formerOnly);
+    if (preview.hasFormer() && !scope.formerOnly && !scope.all) {
+      scope.formerOnly = preview.asksToKeep(terminal.orElseThrow(preview::choiceRequired));
+      scope.all = !scope.formerOnly;
+      preview = scope.all ? preview : ErasurePreview.of(orders, address, true);
+    }
+    terminal.ifPresent(preview::confirmUnfinished);
   }
 
   private ObjectNode erase(ServiceClient orders, ServiceClient notifications) {
     // First, because this alone stops the emails, also of a notification-service that starts later.
     JsonNode erased =
-        orders.post(formerOnly ? "/erasures/former-only" : "/erasures", Map.of("address", address));
+        orders.post(
+            scope.formerOnly ? "/erasures/former-only" : "/erasures",
+            scope.all
+                ? Map.of("address", address, "formerOnly", false)
+                : Map.of("address", address));
     ObjectNode request = JsonMapper.shared().createObjectNode();
     request.set("addresses", erased.required("addresses"));
     ArrayNode ids = request.putArray("orders");
@@ -118,7 +130,7 @@ public final class Erase implements Callable<Integer> {
       throw new ServerFailed(
           "%s, but the erasure is incomplete: %s%nTo finish it, POST this to /erasures of notification-service: %s"
               .formatted(
-                  formerOnly ? "order-service erased the address" : "The orders were erased",
+                  scope.formerOnly ? "order-service erased the address" : "The orders were erased",
                   e.getMessage(),
                   request),
           e);
@@ -136,16 +148,26 @@ public final class Erase implements Callable<Integer> {
       Terminal.caution(
           pending.isString()
               ? "Nothing matched %s in Kabar's own tables."
-              : "Nothing matched %s among the orders and emails. Check the spelling; the customer may already have been erased, or their data may have expired.",
+              : "Nothing matched %s among the orders and emails. Check the spelling; the customer may already have been erased, or their standalone emails may have expired.",
           address);
       return;
     }
     printCounts(result.path("orderService"), result.path("notificationService"));
-    Terminal.info("Copies remain until they expire:");
+    ErasurePreview.printUnfinished(result.path("orderService"));
+    long keys = result.at("/orderService/keysWithAddress").asLong(0);
+    Terminal.info("Copies remain:");
+    if (keys > 0) {
+      Terminal.info("  keys, references and order numbers with the address: %s, permanently", keys);
+    }
     for (var topic : result.at("/notificationService/keptInTopicsUntil").properties()) {
-      Terminal.info("  Kafka, %s: %s", topic.getKey(), topic.getValue().asString());
+      Terminal.info("  Kafka, %s: until %s", topic.getKey(), topic.getValue().asString());
     }
     Terminal.info("  the email provider, backups and your own logs: according to their retention");
+    Terminal.info(
+        "%s",
+        result
+            .at("/notificationService/topicsAssumption")
+            .asString("Kafka deletes whole segments, so its copies may stay 7 days longer."));
     Terminal.info(
         "If the customer has just paid, an email may be in flight: repeat this command in a minute.");
   }

@@ -342,7 +342,7 @@ public final class Order implements Runnable {
     Terminal.title(Table.sentence(order, titleOf(order)));
     if (order.hasNonNull("dataExpiredAt") && !order.hasNonNull("key")) {
       Terminal.caution(
-          "The customer's data expired on %s. Later emails need an address: use --correct-address, unless the customer was erased.",
+          "The customer's data expired on %s. Later emails need an address: use --correct-address.",
           time(order, "dataExpiredAt"));
     }
     if (order.path("steps").findValuesAsString("step").contains("REPORT_REJECTED")) {

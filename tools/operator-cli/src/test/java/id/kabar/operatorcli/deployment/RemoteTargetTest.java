@@ -158,7 +158,12 @@ class RemoteTargetTest {
             "erase --address ani@example.com --orders-url URL --notifications-url http://127.0.0.1:"
                 + closedPort());
 
-    assertThat(requests).singleElement().asString().contains("/erasures");
+    assertThat(requests)
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("/erasures")
+        .doesNotContain("preview");
     assertThat(run.errors()).contains("The orders were erased", "POST this to /erasures");
     assertThat(run.code()).isOne();
   }

@@ -8,13 +8,22 @@ import id.kabar.operatorcli.FakeDeployment;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
 @ResourceLock(Resources.SYSTEM_OUT)
 class EraseTest {
+
+  /** The preview of version 0.11.0, and the least that its erasure returns. */
+  private static final String FORMER =
+      """
+      {"former": [{"orderNumber": "INV-1"}, {"id": "7", "orderNumber": null}, {"kind": "notice", "key": "K"}],
+       "addresses": [], "orderIds": []}
+      """;
 
   private final List<String> questions = new ArrayList<>();
 
@@ -89,40 +98,93 @@ class EraseTest {
 
       assertThat(result.code()).isNotZero();
       assertThat(result.errors()).contains("404");
-      assertThatThrownBy(() -> keeps(deployment, "erase")).isInstanceOf(ServerFailed.class);
+      assertThatThrownBy(() -> answer(deployment, "erase")).isInstanceOf(ServerFailed.class);
       assertThat(deployment.requests()).noneMatch(it -> it.startsWith("POST /erasures "));
     }
   }
 
   @Test
-  void listsFormerOrdersAndRequiresAnExplicitChoice() throws IOException {
-    String preview =
-        """
-        {"former": [{"orderNumber": "INV-1"}, {"id": "7", "orderNumber": null}, {"kind": "notice", "key": "K"}]}
-        """;
-    try (var deployment = new FakeDeployment(preview)) {
-      assertThat(keeps(deployment, " Keep")).isTrue();
-      assertThat(keeps(deployment, "erase")).isFalse();
-      assertThatIllegalArgumentException().isThrownBy(() -> keeps(deployment, "y"));
+  void terminalListsFormerOrdersAndRequiresAnExplicitChoice() throws IOException {
+    try (var deployment = new FakeDeployment(FORMER)) {
+      assertThat(answer(deployment, " Keep")).hasFieldOrPropertyWithValue("formerOnly", true);
+      assertThat(answer(deployment, "erase")).hasFieldOrPropertyWithValue("all", true);
+      assertThatIllegalArgumentException().isThrownBy(() -> answer(deployment, "y"));
       assertThat(questions.getFirst()).contains("order INV-1", "order 7", "email notice K");
     }
   }
 
   @Test
-  void asksNothingWithoutFormerOrders() throws IOException {
-    try (var deployment = new FakeDeployment("{\"former\": []}")) {
-      assertThat(keeps(deployment, "keep")).isFalse();
+  void terminalAsksBeforeItEndsTheEmailsOfAnUnfinishedOrder() throws IOException {
+    try (var deployment = new FakeDeployment("{\"unfinished\": [{\"orderNumber\": \"INV-2\"}]}")) {
+      answer(deployment, "erase");
+      assertThatIllegalArgumentException().isThrownBy(() -> answer(deployment, ""));
+      assertThat(questions).hasSize(2).allMatch(it -> it.contains("order INV-2"));
+    }
+  }
+
+  @Test
+  void terminalAsksNothingWithoutSuchOrders() throws IOException {
+    try (var deployment = new FakeDeployment("{\"former\": [], \"unfinished\": []}")) {
+      assertThat(answer(deployment, "keep")).hasFieldOrPropertyWithValue("formerOnly", false);
       assertThat(questions).isEmpty();
     }
   }
 
-  private boolean keeps(FakeDeployment deployment, String typed) {
-    return Erase.asksToKeep(
+  @Test
+  void scriptMustChooseEvenIfTheServiceWouldNotRequireIt() throws IOException {
+    try (var deployment = new FakeDeployment(FORMER)) {
+      var result = deployment.kabar("erase", "--address", "a@example.com");
+      var both = deployment.kabar("erase", "--address", "a@example.com", "--all", "--former-only");
+
+      assertThat(List.of(result.code(), both.code())).doesNotContain(0);
+      assertThat(result.errors()).contains("order INV-1", "--former-only", "--all");
+      assertThat(deployment.requests()).singleElement().asString().contains("/erasures/preview");
+
+      assertThat(deployment.kabar("erase", "--address", "a@example.com", "--all").code()).isZero();
+      assertThat(deployment.requests())
+          .anyMatch(it -> it.startsWith("POST /erasures ") && it.contains("\"formerOnly\":false"));
+    }
+  }
+
+  @Test
+  void dryRunRequestsOnlyThePreviewAndShowsNoCountThatItLacks() throws IOException {
+    try (var deployment = new FakeDeployment(FORMER)) {
+      var result = deployment.kabar("erase", "--address", "a@example.com", "--dry-run", "--all");
+
+      assertThat(result.code()).isZero();
+      assertThat(result.output()).contains("order INV-1", "too old").doesNotContain("0 orders");
+      assertThat(deployment.requests()).singleElement().asString().contains("/erasures/preview");
+    }
+  }
+
+  @Test
+  void resultAndDryRunNameWhatEndsAndWhatRemains() throws IOException {
+    String response =
+        """
+        {"orders": 21, "emails": 1, "addresses": [], "orderIds": [], "keysWithAddress": 2, "unfinished": [%s],
+         "keptInTopicsUntil": {"order.paid": "2030-01-15"}, "topicsAssumption": "Assumes a default."}
+        """
+            .formatted(String.join(",", Collections.nCopies(21, "{\"orderNumber\": \"100%s\"}")));
+    try (var deployment = new FakeDeployment(response)) {
+      assertThat(deployment.kabar("erase", "--address", "a@example.com", "--dry-run").output())
+          .contains("21 orders and 1 requested email", "order 100%s", "and 1 more");
+      assertThat(deployment.kabar("erase", "--address", "a@example.com").output())
+          .contains("order 100%s", "2, permanently", "until 2030-01-15", "Assumes a default.");
+    }
+  }
+
+  /** Returns the scope that results from typing this at each question. */
+  private Erase.Scope answer(FakeDeployment deployment, String typed) {
+    var scope = new Erase.Scope();
+    Erase.decide(
         deployment.client(),
         "a@example.com",
-        question -> {
-          questions.add(question);
-          return typed;
-        });
+        scope,
+        Optional.of(
+            question -> {
+              questions.add(question);
+              return typed;
+            }));
+    return scope;
   }
 }

@@ -1,0 +1,105 @@
+package id.kabar.operatorcli.orders;
+
+import static java.util.stream.Collectors.joining;
+
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.ServiceClient;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+
+/** What an erasure would end, and the operator's decisions about it. */
+record ErasurePreview(JsonNode response) {
+
+  private static final int MAX_LISTED = 20;
+
+  private static final String FORMER =
+      "The address of these was corrected, so they may belong to another person:";
+  private static final String UNFINISHED =
+      "These orders are unpaid or unshipped, and get no more emails after the erasure:";
+
+  /** This route erases nothing in any version. Version 0.11.0 returns only {@code former}. */
+  static ErasurePreview of(ServiceClient orders, String address, boolean formerOnly) {
+    return new ErasurePreview(
+        orders.post("/erasures/preview", Map.of("address", address, "formerOnly", formerOnly)));
+  }
+
+  boolean hasFormer() {
+    return !response.path("former").isEmpty();
+  }
+
+  /** Returns whether the operator keeps the orders that only formerly had the address. */
+  boolean asksToKeep(UnaryOperator<String> prompt) {
+    String question =
+        "Type keep to erase only the address from them, or erase to erase them too and stop their emails: ";
+    return switch (ask(prompt, list(FORMER, response.path("former")), question)) {
+      case "keep" -> true;
+      case "erase" -> false;
+      default ->
+          throw new IllegalArgumentException(
+              "Nothing was erased. Repeat the command, and type keep or erase.");
+    };
+  }
+
+  /** For a script, which cannot answer that question. */
+  IllegalArgumentException choiceRequired() {
+    return new IllegalArgumentException(
+        list(FORMER, response.path("former"))
+            + "\nNothing was erased. Add --former-only to erase only the address from them, or --all to erase them too and stop their emails.");
+  }
+
+  void confirmUnfinished(UnaryOperator<String> prompt) {
+    JsonNode unfinished = response.path("unfinished");
+    if (!unfinished.isEmpty()
+        && !ask(prompt, list(UNFINISHED, unfinished), "Type erase to continue: ").equals("erase")) {
+      throw new IllegalArgumentException("Nothing was erased.");
+    }
+  }
+
+  void print() {
+    if (response.has("orders")) {
+      Terminal.info(
+          "The erasure would cover %s and %s.",
+          Terminal.plural(response.path("orders").asLong(0), "order"),
+          Terminal.plural(response.path("emails").asLong(0), "requested email"));
+    } else {
+      Terminal.caution(
+          "This order-service is too old to count the orders, or name unshipped ones.");
+    }
+    if (hasFormer()) {
+      Terminal.caution("%s", list(FORMER, response.path("former")));
+      Terminal.info("--former-only keeps them, and --all erases them too.");
+    }
+    printUnfinished(response);
+    Terminal.info("Nothing was erased. The shop's outbox and waiting emails were not searched.");
+  }
+
+  /** Takes order-service's preview or its result. */
+  static void printUnfinished(JsonNode response) {
+    if (!response.path("unfinished").isEmpty()) {
+      Terminal.caution("%s", list(UNFINISHED, response.path("unfinished")));
+    }
+  }
+
+  private static String ask(UnaryOperator<String> prompt, String list, String question) {
+    return prompt.apply(list + "\n" + question).strip().toLowerCase(Locale.ROOT);
+  }
+
+  private static String list(String heading, JsonNode subjects) {
+    int omitted = subjects.size() - MAX_LISTED;
+    String end = omitted > 0 ? "\n  and " + omitted + " more, which --json lists" : "";
+    return subjects
+        .valueStream()
+        .limit(MAX_LISTED)
+        .map(ErasurePreview::describe)
+        .collect(joining("\n  ", heading + "\n  ", end));
+  }
+
+  private static String describe(JsonNode subject) {
+    return subject.hasNonNull("kind")
+        ? "email " + subject.path("kind").asString() + " " + subject.path("key").asString()
+        : "order "
+            + subject.path(subject.hasNonNull("orderNumber") ? "orderNumber" : "id").asString();
+  }
+}
