@@ -101,12 +101,29 @@ final class Erasures {
         .orElseGet(customer::address);
   }
 
-  private static Optional<String> lastAddressOfExpiredOrder(Customer customer) {
-    return customer
-        .latestCorrectionInKabar()
-        .map(Report::address)
-        .or(() -> customer.addressesInKabar().stream().findFirst())
-        .filter(_ -> customer.isExpired());
+  private Optional<String> lastAddressOfExpiredOrder(Customer customer) {
+    return Stream.concat(
+            customer.all(CORRECTION).reversed().stream()
+                .filter(each -> each.inKabar)
+                .map(Report::address),
+            customer.addressesInKabar().stream())
+        .filter(address -> customer.isExpired() && hasDigestInKabar(customer, address))
+        .findFirst();
+  }
+
+  /** Limit: it reads Kabar's table, because a lost erasure may have blanked a correction's row. */
+  private boolean hasDigestInKabar(Customer customer, String address) {
+    return world
+        .orders
+        .jdbc()
+        .sql(
+            """
+            select exists (select from orders, unnest(expired_emails) stored
+                           where order_number = ? and starts_with(stored, encode(sha256(convert_to(?, 'UTF8')), 'hex')))
+            """)
+        .params(customer.number, customer.number + "\n" + address)
+        .query(Boolean.class)
+        .single();
   }
 
   /** A restore can lose the erasure, and recover the email from the row that it has readdressed. */
