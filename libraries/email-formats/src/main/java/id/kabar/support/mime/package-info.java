@@ -1,5 +1,5 @@
 /**
- * Reads and edits the headers of a finished email without changing its other bytes. A service that
+ * Reads a finished email, and edits its headers without changing its other bytes. A service that
  * uses this package provides Jakarta Mail.
  */
 @NullMarked

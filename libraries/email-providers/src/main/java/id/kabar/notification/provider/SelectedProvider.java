@@ -2,7 +2,7 @@ package id.kabar.notification.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.notification.provider.mime.MimeTree;
+import id.kabar.support.mime.MimeTree;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.mime;
 
+import id.kabar.support.mime.MimeTree;
 import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeUtility;

@@ -3,8 +3,8 @@ package id.kabar.notification.provider.ses;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import id.kabar.notification.provider.Email;
-import id.kabar.notification.provider.mime.MimeTree;
 import id.kabar.notification.provider.mime.TextParts;
+import id.kabar.support.mime.MimeTree;
 import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeUtility;

@@ -4,6 +4,7 @@ import static id.kabar.notification.provider.GivenMime.multipart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.provider.GivenMime;
+import id.kabar.support.mime.MimeTree;
 import id.kabar.support.mime.RawMessage;
 import java.util.List;
 import java.util.Random;

@@ -1,10 +1,9 @@
-package id.kabar.notification.provider.mime;
+package id.kabar.support.mime;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.support.mime.RawMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.MimeBodyPart;
@@ -144,7 +143,7 @@ public record MimeTree(MimeBodyPart part, int start, List<MimeTree> children) {
       return new Slice(buf, first + (int) from, to == -1 ? count : first + (int) to);
     }
 
-    boolean isAscii() {
+    public boolean isAscii() {
       return IntStream.range(first, count).allMatch(i -> buf[i] >= 0);
     }
 

@@ -1,6 +1,5 @@
-package id.kabar.notification.provider.mime;
+package id.kabar.support.mime;
 
-import id.kabar.support.mime.Charsets;
 import jakarta.mail.internet.MimeUtility;
 import jakarta.mail.internet.ParameterList;
 import jakarta.mail.internet.ParseException;
