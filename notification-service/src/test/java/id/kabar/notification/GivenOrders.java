@@ -233,6 +233,13 @@ public final class GivenOrders {
     return order;
   }
 
+  public void hasSeveralPagesOfOrders(String address) {
+    server.stubFor(
+        get(urlPathEqualTo("/orders"))
+            .withQueryParam("customerEmail", equalTo(address))
+            .willReturn(okJson("{\"orders\":[],\"next\":\"page-2\"}")));
+  }
+
   private static String orderJson(UUID order, String customer, Instant paidAt) {
     return """
         {"id":"%s","customerEmail":"%s","totalAmount":15000000,"currency":"IDR","status":"%s",\

@@ -52,8 +52,9 @@ public class OrderService {
     this.client = client;
   }
 
+  /** The first page of a list; {@code next} is null if it is the only one. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Orders(List<Order> orders) {}
+  public record Orders(List<Order> orders, @Nullable String next) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Emails(@JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestedEmail> emails) {}
@@ -263,7 +264,7 @@ public class OrderService {
 
   /** Returns the order with the shop's own number, if there is one. */
   public List<Order> ordersByNumber(String number) {
-    return search("orderNumber", number, Reason.INVALID_ORDER_NUMBER);
+    return search("orderNumber", number, Reason.INVALID_ORDER_NUMBER).orders();
   }
 
   public Order order(UUID order) {
@@ -271,16 +272,14 @@ public class OrderService {
   }
 
   /** The latest orders of a mailbox. */
-  public List<Order> ordersOf(String address) {
+  public Orders ordersOf(String address) {
     return search("customerEmail", address, Reason.INVALID_CUSTOMER_ADDRESS);
   }
 
   /** The operator typed the value, so HTTP 400 means a mistake in it, not an outage. */
-  private List<Order> search(String parameter, String value, Reason ifRejected) {
+  private Orders search(String parameter, String value, Reason ifRejected) {
     try {
-      return client
-          .list(Orders.class, TIMEOUT, "/orders?" + parameter + "={value}", value)
-          .orders();
+      return client.list(Orders.class, TIMEOUT, "/orders?" + parameter + "={value}", value);
     } catch (OrderServiceException e) {
       throw e.status() == 400 ? new InputRejected(ifRejected) : lookupFailed(e);
     }

@@ -30,7 +30,7 @@ public class Situations {
 
   /** For one page of emails, by event id. An email that is not stored has no entry. */
   public Map<UUID, Current> of(Collection<UUID> emails) {
-    return statuses.facts(OrderActivity.NONE, queries.ofEmails(emails), Map.of()).stream()
+    return facts(emails).stream()
         .collect(
             toMap(
                 each -> requireNonNull(each.id()),
@@ -41,6 +41,11 @@ public class Situations {
                         each.nextActor(),
                         each.discardedRejection().isPresent()),
                 (first, _) -> first));
+  }
+
+  /** The stored ones of these emails, without their events. */
+  public List<EmailFacts> facts(Collection<UUID> emails) {
+    return statuses.facts(OrderActivity.NONE, queries.ofEmails(emails), Map.of());
   }
 
   /** Returns the discarded dead letters whose emails are {@link Current#handled}. */

@@ -1,4 +1,4 @@
-/** Removes a customer's personal data from every table of this service. */
+/** Exports a customer's personal data, or removes it from every table of this service. */
 @NullMarked
 package id.kabar.orders.erasure;
 

@@ -398,6 +398,7 @@ final class Run {
         guarantees.messages.checkViews();
         guarantees.expiredData.checkViews();
         support.checkPartialSearches(shop.reports());
+        new Exports(world, shop, entrances).check(step);
       }
 
       case REPLAY -> operator.replay();

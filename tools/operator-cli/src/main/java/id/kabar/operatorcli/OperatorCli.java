@@ -9,6 +9,7 @@ import id.kabar.operatorcli.emails.Notifications;
 import id.kabar.operatorcli.keys.Key;
 import id.kabar.operatorcli.orders.Emails;
 import id.kabar.operatorcli.orders.Erase;
+import id.kabar.operatorcli.orders.Export;
 import id.kabar.operatorcli.orders.Order;
 import id.kabar.operatorcli.orders.Reconcile;
 import id.kabar.operatorcli.orders.RejectedReports;
@@ -33,6 +34,7 @@ public final class OperatorCli {
           Reconcile.class,
           RejectedReports.class,
           ShopOutbox.class,
+          Export.class,
           Erase.class,
           Outbox.class);
 

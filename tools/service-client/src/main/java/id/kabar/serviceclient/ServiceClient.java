@@ -85,8 +85,12 @@ public record ServiceClient(
   public record Response(String call, int status, HttpHeaders headers, String text) {
 
     public JsonNode json() {
+      return json(JSON);
+    }
+
+    public JsonNode json(JsonMapper mapper) {
       try {
-        return JSON.readTree(text);
+        return mapper.readTree(text);
       } catch (JacksonException e) {
         throw new ServerFailed(
             "%s did not return JSON. Check that the URL leads to Kabar.".formatted(call), e);

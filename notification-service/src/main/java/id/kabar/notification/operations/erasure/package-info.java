@@ -1,4 +1,4 @@
-/** Erases a customer's personal data on request. */
+/** Exports or erases a customer's personal data on request. */
 @NullMarked
 package id.kabar.notification.operations.erasure;
 

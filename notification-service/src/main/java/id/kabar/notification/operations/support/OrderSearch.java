@@ -87,12 +87,14 @@ class OrderSearch {
    *
    * @param rejectedReports of an order number that has no order, because its payment was rejected
    * @param otherRejectedReports those with the address, or with the number as an email's reference
+   * @param moreOrders whether the address also has older orders
    */
   record FoundOrders(
       List<FoundOrder> orders,
       List<FoundEmail> emails,
       List<RejectedReport> rejectedReports,
-      List<RejectedReport> otherRejectedReports) {}
+      List<RejectedReport> otherRejectedReports,
+      boolean moreOrders) {}
 
   private final OrderService orders;
   private final OrderDirectory directory;
@@ -118,10 +120,13 @@ class OrderSearch {
     List<Order> found = List.of();
     List<RejectedReport> rejected = List.of();
     List<RejectedReport> others = List.of();
+    boolean moreOrders = false;
     try {
       if (!address.isEmpty()) {
         others = rejectedReports(address);
-        found = ordersOf(address);
+        OrderService.Orders latest = ordersOf(address);
+        found = latest.orders();
+        moreOrders = latest.next() != null;
         emails.addAll(orders.emailsTo(address));
       } else if (!orderNumber.isEmpty()) {
         emails.addAll(orders.emailsByReference(orderNumber));
@@ -151,7 +156,8 @@ class OrderSearch {
             .sorted(Comparator.comparing(it -> it.latest() != null && it.latest().ccOrBcc()))
             .toList(),
         rejected,
-        others);
+        others,
+        moreOrders);
   }
 
   private List<RejectedReport> rejectedReports(String text) {
@@ -165,7 +171,7 @@ class OrderSearch {
     }
   }
 
-  private List<Order> ordersOf(String address) {
+  private OrderService.Orders ordersOf(String address) {
     if (!Addresses.isValid(address)) {
       throw new InputRejected(InputRejected.Reason.INVALID_CUSTOMER_ADDRESS);
     }

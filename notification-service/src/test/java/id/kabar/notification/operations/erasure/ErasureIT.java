@@ -360,6 +360,7 @@ class ErasureIT extends RunningService {
     for (Response rejection :
         List.of(
             tamu.call("GET", deadLetter + "?full=true", null),
+            tamu.call("POST", "/erasures/export", "{}"),
             tamu.call("POST", "/provider/pause", "{\"reason\":\"x\"}"),
             tamu.call("POST", "/erasures", "{\"addresses\":[\"a@b\"]}"))) {
       assertThat(rejection.status()).isEqualTo(403);

@@ -103,6 +103,10 @@ class OrderHistoryIT extends RunningService {
         .contains(order.toString())
         .doesNotContain(OrderPaidRecords.ADDRESS);
     assertThat(operator().call("GET", "/orders?customer=nobody", null).status()).isEqualTo(400);
+    String search = "/orders?customer=" + OrderPaidRecords.ADDRESS;
+    assertThat(get(search).required("moreOrders").asBoolean()).isFalse();
+    ORDERS.hasSeveralPagesOfOrders("big@example.com");
+    assertThat(get("/orders?customer=big@example.com").required("moreOrders").asBoolean()).isTrue();
   }
 
   @Test

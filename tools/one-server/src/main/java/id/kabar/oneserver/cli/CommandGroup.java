@@ -13,7 +13,7 @@ public enum CommandGroup {
   SERVER("Run in production on one server", "init backup restore upgrade"),
   OPERATE(
       "Operate (local or remote)",
-      "doctor emails order notifications dead-letters outbox reconcile rejected shop-outbox email erase context key"),
+      "doctor emails order notifications dead-letters outbox reconcile rejected shop-outbox email export erase context key"),
   INJECT_FAULTS("Inject faults (local only)", "kill freeze thaw stub inject chaos"),
   MEASURE("Measure and verify (local only)", "check bench soak prove");
 

@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.DeploymentOption;
+import id.kabar.operatorcli.output.CutOff;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
@@ -267,15 +268,24 @@ public final class DeadLetters implements Callable<Integer> {
               names = "--full",
               description = "Include the customer's address and the headers. This is audited.")
           boolean full) {
-    call.get(PATH + "/" + id + (full ? "?full=true" : ""));
+    call.list(
+        PATH + "/" + id + (full ? "?full=true" : ""),
+        it -> CutOff.atLimit(it.path("history"), 200, "actions"));
   }
 
   @Command(description = "List replay jobs, newest first, or show one.")
   void jobs(
       @Mixin OperatorCall call,
       @Parameters(paramLabel = "JOB", arity = "0..1", description = "Replay job id.")
-          @Nullable Long job) {
-    call.get(PATH + "/jobs" + (job == null ? "" : "/" + job));
+          @Nullable Long job,
+      @Option(
+              names = "--after",
+              paramLabel = "NEXT",
+              description = "Continue with the value that the previous page printed.")
+          @Nullable Long after) {
+    String page = after == null ? "" : "?after=" + after;
+    call.list(
+        PATH + "/jobs" + (job == null ? page : "/" + job), it -> CutOff.before(it.path("next")));
   }
 
   @Command(

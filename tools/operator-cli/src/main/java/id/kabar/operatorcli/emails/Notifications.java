@@ -3,6 +3,7 @@ package id.kabar.operatorcli.emails;
 import static id.kabar.operatorcli.output.Table.sentence;
 import static id.kabar.operatorcli.output.Table.text;
 
+import id.kabar.operatorcli.output.CutOff;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
@@ -67,6 +68,8 @@ public final class Notifications {
           if (!response.path("emails").isEmpty()) {
             Table.print(response.path("emails"));
             Terminal.info("May have been sent: %s", text(response, "mayHaveBeenSent"));
+            long queued = response.at("/pending/emails").asLong(0) - deadLetters;
+            CutOff.of(response.path("emails"), queued, "waiting emails");
           }
         });
   }
@@ -126,6 +129,7 @@ public final class Notifications {
     JsonNode orders = provider.path("orders");
     if (!orders.isEmpty()) {
       Table.of(orders).print();
+      CutOff.atLimit(orders, 20, "commands");
     }
   }
 

@@ -4,6 +4,7 @@ import static id.kabar.operatorcli.output.Table.sentence;
 import static id.kabar.operatorcli.output.Table.text;
 import static java.util.stream.Collectors.joining;
 
+import id.kabar.operatorcli.output.CutOff;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import java.util.Locale;
@@ -26,6 +27,8 @@ final class ReplayReport {
     printCounts("Skipped because of %s: %s.", report.path("refusals"));
     if (!report.path("refused").isEmpty()) {
       Table.print(report.path("refused"));
+      long skipped = report.path("refusals").valueStream().mapToLong(JsonNode::asLong).sum();
+      CutOff.of(report.path("refused"), skipped, "skipped dead letters");
     }
     if (report.path("notLookedAt").asLong(0) > 0) {
       Terminal.info(sentence(report, "Beyond the limit: {notLookedAt}."));

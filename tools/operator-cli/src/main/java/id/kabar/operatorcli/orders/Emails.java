@@ -3,6 +3,7 @@ package id.kabar.operatorcli.orders;
 import static id.kabar.operatorcli.output.Table.shortened;
 import static id.kabar.operatorcli.output.Table.text;
 
+import id.kabar.operatorcli.output.CutOff;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
@@ -93,13 +94,11 @@ public final class Emails implements Runnable {
   private static void printFound(JsonNode found) {
     String matches = Matches.describe(found).strip();
     Terminal.info("%s", matches.isEmpty() ? "No order or email matches." : matches);
-    if (found.path("more").asBoolean(false)) {
-      Terminal.info("There are more matches. A longer text narrows the search.");
-    }
     if (!found.path("partialAddresses").asBoolean(false)) {
       Terminal.info("Only whole addresses were compared.");
     }
     printRemarks(found);
+    CutOff.atLimit(found.path("rejectedReports"), 100, "rejected reports");
   }
 
   private static void print(JsonNode page) {

@@ -20,9 +20,15 @@ final class Matches {
   /** Empty if nothing was found. */
   static String describe(JsonNode found) {
     return section("A search for it finds:", found.path("matches"))
+        + (found.path("more").asBoolean(false)
+            ? "\nThere are more matches. A longer text narrows the search."
+            : "")
         + section(
             "The same name at other domains, possibly another person's:",
-            found.path("otherDomains"));
+            found.path("otherDomains"))
+        + (found.path("otherDomains").size() >= 20
+            ? "\nOnly 20 matches at other domains are shown. There may be more."
+            : "");
   }
 
   private static String section(String heading, JsonNode matches) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import id.kabar.operatorcli.emails.DeadLetterList;
+import id.kabar.operatorcli.output.CutOff;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
@@ -33,7 +34,7 @@ import tools.jackson.databind.node.MissingNode;
     name = "order",
     description = {
       "Show the history of an order or a requested email, resend an email, or correct an order's address.",
-      "With an email address, lists its orders and requested emails. Without an exact match, lists what `kabar emails TEXT` finds."
+      "With an email address, lists its latest orders and requested emails; `kabar export` has all. Without an exact match, lists what `kabar emails TEXT` finds."
     })
 public final class Order implements Runnable {
 
@@ -152,7 +153,18 @@ public final class Order implements Runnable {
     } else if (!suggestions.isEmpty()) {
       Terminal.error("Nothing has exactly this address.%s", suggestions);
     }
-    return found.expect(200).json();
+    return warnIfCutOff(found.expect(200).json());
+  }
+
+  private static JsonNode warnIfCutOff(JsonNode found) {
+    if (found.path("moreOrders").asBoolean(false)) {
+      Terminal.note(
+          "Only the latest orders are shown. `./kabar export --address ADDRESS` has all.");
+    }
+    CutOff.atLimit(found.path("emails"), 100, "requested emails");
+    CutOff.atLimit(found.path("rejectedReports"), 100, "rejected reports");
+    CutOff.atLimit(found.path("otherRejectedReports"), 100, "rejected reports");
+    return found;
   }
 
   /** Warns without a prompt, and on standard error, because scripts use this command. */
@@ -216,7 +228,8 @@ public final class Order implements Runnable {
   private JsonNode search(ServiceClient service) {
     String number = parameter("orderNumber");
     String key = parameter("key");
-    return service.get("/orders?" + (byNumber ? number : byKey ? key : number + "&" + key));
+    return warnIfCutOff(
+        service.get("/orders?" + (byNumber ? number : byKey ? key : number + "&" + key)));
   }
 
   /** Returns the path of the order with this number, or else of the email with this key. */

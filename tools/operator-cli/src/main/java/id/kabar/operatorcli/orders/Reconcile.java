@@ -2,6 +2,7 @@ package id.kabar.operatorcli.orders;
 
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.output.CutOff;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
@@ -115,6 +116,7 @@ public final class Reconcile implements Callable<Integer> {
           "Missing: event %s; see `kabar order %s`",
           event.path("eventId").asString(), event.path("orderId").asString());
     }
+    CutOff.of(report.path("missingEvents"), balance.path("missing").asLong(0), "missing events");
     report
         .at("/ledger/lastRewindAt")
         .stringValueOpt()

@@ -1,5 +1,6 @@
 package id.kabar.operatorcli.outbox;
 
+import id.kabar.operatorcli.output.CutOff;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
 import id.kabar.operatorcli.request.RequiredReason;
@@ -31,6 +32,15 @@ public final class Outbox {
   static class Parked extends Events {
     @Option(names = "--error", description = "Filter by text in the error message.")
     @Nullable String error;
+  }
+
+  /** A page of parked events. */
+  static final class Page extends Parked {
+    @Option(
+        names = "--after",
+        paramLabel = "NEXT",
+        description = "Continue with the value that the previous page printed.")
+    @Nullable Long after;
   }
 
   /** What is done to parked events. */
@@ -85,8 +95,8 @@ public final class Outbox {
   }
 
   @Command(description = "List events that could not be published, with their errors.")
-  void parked(@Mixin OperatorCall call, @Mixin Parked parked) {
-    call.get("/outbox/parked" + parked.query());
+  void parked(@Mixin OperatorCall call, @Mixin Page page) {
+    call.list("/outbox/parked" + page.query(), it -> CutOff.before(it.path("after")));
   }
 
   @Command(description = "Retry parked events with a new set of attempts.")
@@ -110,7 +120,7 @@ public final class Outbox {
 
   @Command(description = "List recent replays and their progress.")
   void replays(@Mixin OperatorCall call) {
-    call.get("/outbox/replays");
+    call.list("/outbox/replays", it -> CutOff.atLimit(it, 100, "replays"));
   }
 
   @Command(description = "Cancel the rest of a replay.")

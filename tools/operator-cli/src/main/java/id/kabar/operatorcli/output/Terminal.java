@@ -51,6 +51,11 @@ public final class Terminal {
     print(System.err, styled(Style.fg_red, "kabar:") + " " + format, values);
   }
 
+  /** A remark that must not become part of the output. */
+  public static void note(String format, @Nullable Object... values) {
+    print(System.err, format, values);
+  }
+
   /** Such as "1 email" or "2 emails". */
   public static String plural(long count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");

@@ -32,6 +32,11 @@ public final class OperatorCall extends DeploymentOption {
     execute(path, service -> service.get(path), asText);
   }
 
+  /** Prints a response with a list, and then lets the caller say whether that is cut off. */
+  public void list(String path, Consumer<JsonNode> cutOff) {
+    get(path, ((Consumer<JsonNode>) Table::print).andThen(cutOff));
+  }
+
   public void post(String path, Object request) {
     post(path, request, Table::print);
   }

@@ -1,0 +1,133 @@
+package id.kabar.orders.erasure;
+
+import id.kabar.orders.attachment.AttachmentSql;
+
+/**
+ * The statements of {@link Exports}. A page has a row for everything that an erasure would find,
+ * and the row's entry is null if it may belong to another person.
+ */
+final class ExportSql {
+
+  /** After a failed correction, the order's address may be a stranger's. */
+  private static final String IS_THEIR_ORDER =
+      " (o.customer_email ~ :pattern and failed_corrections(o.order_number) = '{}') ";
+
+  private static final String PAGE =
+      " where (created_at, id::uuid) > (:afterTime, :afterId) order by created_at, id::uuid limit :limit";
+
+  private static final String FILES_OF_EVENT =
+      " array(select name from attachment a where a.event_id = e.event_id and name is not null and position < "
+          + AttachmentSql.MESSAGE
+          + " order by position) ";
+
+  /** A payment of 0.1.0 has no event id. An order without a number is known by its id. */
+  static final String ORDERS =
+      """
+      select page.*, o.former_emails as other_addresses, null::uuid as message_event, case when
+      """
+          + IS_THEIR_ORDER
+          + """
+      then json_build_object(
+        'orderNumber', coalesce(order_number, id::text), 'brand', brand, 'status', lower(status),
+        'createdAt', o.created_at, 'paidAt', paid_at,
+        'customerEmail', customer_email, 'customerName', customer_name, 'language', customer_locale,
+        'addressCorrectedAt', array(select corrected_at from address_correction where order_id = o.id order by 1),
+        'currency', currency, 'totalAmount', total_amount, 'shippingAmount', shipping_amount, 'taxAmount', tax_amount,
+        'discountAmount', discount_amount, 'items', items, 'adjustments', adjustments, 'data', data,
+        'refunds', array(
+          select json_build_object(
+            'reference', reference, 'refundedAt', coalesce(refunded_at, r.created_at), 'amount', amount,
+            'reason', reason, 'items', details -> 'items', 'data', details -> 'data')
+          from refund r where order_id = o.id order by sequence),
+        'parcels', array(
+          select json_build_object(
+            'reference', reference, 'shippedAt', coalesce(t.shipped_at, s.shipped_at, s.created_at),
+            'carrier', coalesce(t.carrier, s.carrier), 'trackingNumber', coalesce(t.tracking_number, s.tracking_number),
+            'trackingUrl', coalesce(t.tracking_url, s.tracking_url),
+            'items', coalesce(t.details -> 'items', s.details -> 'items'), 'data', coalesce(t.details -> 'data', s.details -> 'data'))
+          from shipment s left join tracking_update t using (order_id, reference) where order_id = o.id order by s.sequence),
+        'emails', array(
+          select json_build_object('kind', kind, 'requestedAt', at, 'files',
+      """
+          + FILES_OF_EVENT
+          + """
+            , 'event', json_build_object('id', event_id, 'at', at, 'receiptOf', case when kind = 'receipt' then o.id end))
+          from (
+            select 'confirmation' as kind, confirmation_event_id as event_id, coalesce(
+              (select created_at from milestone where event_id = confirmation_event_id), o.created_at) as at
+            where confirmation_event_id is not null
+            union all select 'receipt', payment_event_id, coalesce(payment_recorded_at, paid_at)
+            where status = 'PAID' and not payment_silent
+            union all select 'cancellation', event_id, created_at from milestone
+            where order_id = o.id and event_id <> all(array_remove(array[confirmation_event_id, payment_event_id], null))
+            union all select 'cancellation', last_event_id, last_event_at
+            where status = 'CANCELLED' and confirmation_event_id is null and last_event_id is not null
+              and not exists (select from milestone where event_id = last_event_id)
+              and not exists (select from email_request where event_id = last_event_id)
+            union all select 'paid-cancellation', event_id, created_at from paid_cancellation where order_id = o.id
+            union all select 'refund', event_id, created_at from refund where order_id = o.id
+            union all select 'shipment', event_id, created_at from shipment where order_id = o.id
+            union all select 'tracking', event_id, created_at from tracking_update where order_id = o.id) e
+          order by at)) end as entry
+      from (select id::uuid, created_at from (
+      """
+          + ErasureSql.ORDERS_OF
+          + ") found"
+          + PAGE
+          + ") page join orders o using (id) order by page.created_at, id";
+
+  /**
+   * An email is theirs if it was requested for them, and support has not sent it elsewhere since.
+   * It has its content only if it is also about them.
+   */
+  static final String REQUESTED_EMAILS =
+      """
+      select page.*, o.former_emails || r.former_emails as other_addresses,
+        case when is_shown and message then e.event_id end as message_event,
+        case when case when e.recipient is null then of_their_order
+                       else e.recipient ~ :pattern and coalesce(r.recipient ~ :pattern, true) end
+        then json_build_object(
+          'kind', kind, 'requestedAt', e.created_at, 'to', coalesce(e.recipient, o.customer_email),
+          'orderNumber', case when about_them then o.order_number end,
+          'reference', case when about_them then reference end,
+          'brand', coalesce(e.brand, o.brand), 'language', locale,
+          'contentOmitted', case
+            when not about_them then 'about another person'
+            when secret then 'secret'
+            when private then 'private'
+            when data_expired and not message then 'no longer recorded' end,
+          'data', case when is_shown then e.data end,
+          'files', case when not is_shown then '{}' else
+      """
+          + FILES_OF_EVENT
+          + """
+          end, 'event', json_build_object('id', e.event_id, 'at', e.created_at)) end as entry
+      from (select id::uuid, created_at from (
+        select id::text, created_at from email_request where order_id in (select id::uuid from (
+      """
+          + ErasureSql.ORDERS_OF
+          + ") orders) union select id, created_at from ("
+          + ErasureSql.EMAILS_TO
+          + ") emails) found"
+          + PAGE
+          + """
+      ) page
+      join email_request e using (id)
+      left join orders o on o.id = e.order_id
+      left join email_redirect r on r.email_id = e.id
+      cross join lateral (select
+      """
+          + IS_THEIR_ORDER
+          + """
+      as of_their_order) a
+      cross join lateral (select (o.id is null or of_their_order) and coalesce(concerns ~ :pattern, true) as about_them) b
+      cross join lateral (select about_them and not secret and not private as is_shown) c
+      order by page.created_at, page.id
+      """;
+
+  static final String MESSAGE =
+      "select position, content from attachment where event_id = ? and content is not null and position >= "
+          + AttachmentSql.MESSAGE;
+
+  private ExportSql() {}
+}

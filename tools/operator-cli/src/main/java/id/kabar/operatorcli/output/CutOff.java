@@ -1,0 +1,29 @@
+package id.kabar.operatorcli.output;
+
+import tools.jackson.databind.JsonNode;
+
+/** Says that a list is incomplete, on standard error, because the list itself may be JSON. */
+public final class CutOff {
+
+  private CutOff() {}
+
+  /** For a list that a service ends at this length without saying so. */
+  public static void atLimit(JsonNode list, int limit, String entries) {
+    if (list.size() >= limit) {
+      Terminal.note("Only the latest %s %s are shown. There may be more.", limit, entries);
+    }
+  }
+
+  public static void of(JsonNode list, long total, String entries) {
+    if (list.size() < total) {
+      Terminal.note("Only %s of %s %s are shown.", list.size(), total, entries);
+    }
+  }
+
+  /** For a page whose cursor is null if it is the last. */
+  public static void before(JsonNode cursor) {
+    if (cursor.isNumber()) {
+      Terminal.note("For the next page, add --after %s", cursor);
+    }
+  }
+}
