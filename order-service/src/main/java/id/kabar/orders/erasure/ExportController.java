@@ -25,6 +25,7 @@ class ExportController {
 
   private static final Logger log = LoggerFactory.getLogger(ExportController.class);
 
+  @Schema(name = "ExportRequest")
   record ExportRequest(
       @Schema(example = "ani@example.com") String address,
       @Schema(allowableValues = {"orders", "requestedEmails"}) String list,
