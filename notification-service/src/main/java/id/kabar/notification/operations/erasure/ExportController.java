@@ -19,7 +19,7 @@ class ExportController {
 
   private static final int MAX_EVENTS = 1000;
 
-  /** The {@code event} of each email in order-service's export. */
+  /** The events of the emails in a page of order-service's export. */
   record ExportRequest(@Nullable List<ExportedOutcomes.ExportedEvent> events) {}
 
   /** For each event of the request, the outcome of its email and then those of its resends. */
