@@ -524,7 +524,40 @@ ALTER TABLE attempt ADD CONSTRAINT attempt_event_id_fkey FOREIGN KEY (event_id)
 ALTER TABLE attempt ADD CONSTRAINT attempt_letter_id_fkey FOREIGN KEY (letter_id)
     REFERENCES dead_letter(id) ON DELETE CASCADE;
 
--- The sending state that all instances share, in one row: pauses, outages and rejections of the account.
+-- The sending state that all instances share, in one row: pauses, outages and rejections of the account. It describes
+-- the primary provider. Each instance keeps the fallback provider's state in memory.
+--
+-- An operator's override:
+--   manual             AUTOMATIC without an override. PAUSED stops all sending. FORCED sends despite shut_until and
+--                      throttled_until.
+--   manual_since       When the latest command was given. manual_by and manual_reason say by whom, and why.
+--
+-- A suspension, which ends when a probe shows that the provider works:
+--   shut_until         Null unless sending is suspended. It has two uses. After a failure, it is the end of the pause.
+--                      While a probe is in flight, it is the end of the probe's claim, so that no second probe starts.
+--                      A time in the past does not resume sending; it permits the next probe.
+--   refusal            The reply that rejected the account, such as a failed login. Null in any other suspension.
+--   quota              Whether a spent quota caused the suspension. It counts only while shut_until is set.
+--   forced_retry_at    The end of the pause after a rejected account or a spent quota. It has two uses. Under FORCED,
+--                      sending still waits for this time. And if a probe shows nothing about the account, shut_until
+--                      is restored from it, because the probe's claim has overwritten that column.
+--   untried_probe_at   From this time, an email that has not failed yet may probe before the pause ends. It is set
+--                      after a failure in doubt, for which the failed email may be at fault instead of the account.
+--                      It is also set when shut_until is restored from a forced_retry_at that is still ahead.
+--   failures_in_doubt  The number of failures in doubt since sending was suspended. After 100, untried emails probe
+--                      only once a second.
+--
+-- Rate limits:
+--   throttled_until    The end of a pause after the provider's rate limit or Retry-After. It needs no probe to end.
+--   next_call_at       The next free time for a call under email.rate-limit. No failure changes it.
+--
+-- Both a suspension and a pause in throttled_until set these, and a recovery clears them:
+--   outage_since       When the failures began. It has three uses: the status shows it, some pauses grow with its age,
+--                      and notification.outage.dead-letter-after counts from it. The end of an operator's pause resets
+--                      it to the current time.
+--   last_failure       The latest of those failures, as the status shows it.
+--
+-- only_row is always true. As the primary key, it prevents a second row.
 CREATE TABLE provider (
     only_row boolean DEFAULT true NOT NULL,
     throttled_until timestamptz,
