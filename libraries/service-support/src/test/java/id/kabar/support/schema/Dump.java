@@ -39,10 +39,14 @@ final class Dump {
                     "postgresql://" + database.user() + ":" + database.password() + "@")));
   }
 
+  /** A command of psql, and the column versions of 18.7, which an older pg_dump prints. */
+  private static final Pattern OMITTED_LINE =
+      Pattern.compile("(?m)^(\\\\.*|ALTER .* SET \\(pg_attver=\\d+\\);)$");
+
   /** Omits pg_dump's own comments and session settings, which vary with its version. */
   Dump(String output) {
     List<String> parts = new ArrayList<>();
-    for (Statement statement : Statement.split(output.replaceAll("(?m)^\\\\.*$", ""))) {
+    for (Statement statement : Statement.split(OMITTED_LINE.matcher(output).replaceAll(""))) {
       String text = statement.text();
       Optional<ObjectName> name = ObjectName.createdBy(text);
       if (name.isPresent()) {
