@@ -583,6 +583,37 @@ class SupportActionsIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void deadLetterNamesTheAddressAtWhichItsEmailFailed() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    sendAgain(receipt, UUID.randomUUID(), ",\"to\":\"once@nowhere.example\"").expect(200);
+    UUID resend = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
+
+    ORDERS.showsCorrection(order, "right@corrected.example");
+    ORDERS.directory().corrected(order, "right@corrected.example", Instant.now());
+
+    assertThat(List.of(receipt, resend))
+        .map(email -> get("/dead-letters/" + idOf(email)).at("/letter/customer").asString())
+        .containsExactly("s***@pelanggan.example", "o***@nowhere.example");
+  }
+
+  @Test
+  void replayDoesNotCountAnErasedEmailAsSent() {
+    rejectedReceipt();
+    suspendSending();
+    JsonNode job =
+        operator().post("/dead-letters/replay", Map.of("ids", List.of(idOf(receipt)))).get("job");
+
+    ORDERS.showsErasure(order);
+    ORDERS.erased(order, receipt);
+    activateSending();
+
+    eventually().until(() -> deadLetterOf(receipt).startsWith("RESOLVED"));
+    JsonNode today = get("/dead-letters/jobs/" + job.required("id")).required("today");
+    assertThat(today.path("RESOLVED").asInt(0)).isZero();
+    assertThat(today.path("DISCARDED").asInt(0)).isOne();
+  }
+
+  @Test
   void erasedEmailSaysWhatHappenedBeforeTheErasure() {
     UUID bounced = bounce(sentReceipt(), NO_SUCH_USER);
     UUID unknown = unknown(request(ADDRESS));

@@ -20,10 +20,11 @@ import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
 import id.kabar.notification.web.MaskedAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,14 +89,16 @@ public class DeadLetterSummaries {
       summaries.add(withRecipientOfCopy(summary));
     }
     try {
-      var requests =
-          rows.requestsOf(
-              summaries.stream()
-                  .filter(it -> it.key() != null || EventTypes.isRequested(it.letter().type()))
-                  .flatMap(it -> Stream.ofNullable(it.letter().eventId())));
-      summaries.replaceAll(it -> it.withTitle(requests.get(it.letter().eventId()), subjects));
+      Map<UUID, UUID> orderOfEmail = new HashMap<>();
+      for (DeadLetter each : page) {
+        if (each.eventId() != null && each.orderId() != null) {
+          orderOfEmail.put(each.eventId(), each.orderId());
+        }
+      }
+      var addressed = rows.addressed(orderOfEmail);
+      summaries.replaceAll(it -> it.with(addressed.get(it.letter().eventId()), subjects));
     } catch (OrderServiceException e) {
-      log.debug("Listing dead letters without the titles of their messages", e);
+      log.debug("Listing dead letters without their titles and former recipients", e);
     }
     return summaries;
   }

@@ -3,6 +3,7 @@ package id.kabar.notification.operations.support.deadletters;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.operations.support.list.EmailRows;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +37,18 @@ record DeadLetterSummary(
   record MessageTitle(
       @Nullable String subject, @JsonProperty("private") boolean isPrivate, boolean ccOrBcc) {}
 
-  DeadLetterSummary withTitle(@Nullable EmailRecipient request, boolean subjects) {
-    if (request == null || !request.message()) {
+  DeadLetterSummary with(EmailRows.@Nullable Addressed addressed, boolean subjects) {
+    if (addressed == null) {
       return this;
     }
+    EmailRecipient request = addressed.request();
     var title =
-        new MessageTitle(
-            subjects ? request.shownSubject() : null,
-            request.isPrivate(),
-            !copy && request.ccOrBcc());
+        request == null || !request.message()
+            ? null
+            : new MessageTitle(
+                subjects ? request.shownSubject() : null,
+                request.isPrivate(),
+                !copy && request.ccOrBcc());
     return new DeadLetterSummary(
         letter,
         kind,
@@ -52,7 +56,7 @@ record DeadLetterSummary(
         standalone,
         orderNumber,
         copy,
-        customer,
+        addressed.otherRecipient() == null ? customer : addressed.otherRecipient(),
         messageId,
         mayHaveArrived,
         handled,

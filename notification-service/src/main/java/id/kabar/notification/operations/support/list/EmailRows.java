@@ -100,17 +100,30 @@ public class EmailRows {
   }
 
   /**
-   * Returns, by event id, the request whose content each email has. Throws {@link
-   * OrderServiceException}.
+   * What order-service adds to an email's own record.
+   *
+   * @param request the one whose content it has
+   * @param otherRecipient masked, if it went to a one-off address or to one that was corrected
+   *     since
    */
-  public Map<UUID, EmailRecipient> requestsOf(Stream<UUID> emails) {
-    var dispatches = dispatchesOf(emails.distinct()).values();
-    Recipients found = orders.recipients(dispatches.stream().map(Dispatch::originalId).toList());
-    Map<UUID, EmailRecipient> requests = new HashMap<>();
+  public record Addressed(@Nullable EmailRecipient request, @Nullable String otherRecipient) {}
+
+  /** Takes the order of each email. Throws {@link OrderServiceException}. */
+  public Map<UUID, Addressed> addressed(Map<UUID, UUID> orderOfEmail) {
+    var dispatches = dispatchesOf(orderOfEmail.keySet().stream()).values();
+    Set<UUID> ids = new LinkedHashSet<>(orderOfEmail.values());
+    dispatches.forEach(each -> ids.add(each.originalId()));
+    Recipients found = orders.recipients(ids);
+    Map<UUID, Addressed> addressed = new HashMap<>();
     for (Dispatch each : dispatches) {
-      found.email(each.originalId()).ifPresent(it -> requests.put(each.eventId(), it));
+      OrderRecipient order =
+          found.order(requireNonNull(orderOfEmail.get(each.eventId()))).orElse(null);
+      EmailRecipient request = found.email(each.originalId()).orElse(null);
+      boolean other = each.resentTo() != null || each.precedesCorrection(order, request);
+      addressed.put(
+          each.eventId(), new Addressed(request, other ? each.recipient(order, request) : null));
     }
-    return requests;
+    return addressed;
   }
 
   private Map<UUID, Dispatch> dispatchesOf(Stream<UUID> emails) {
