@@ -188,6 +188,29 @@ class RealOrderEmailTest {
           {'line1': '2-3', 'district': '神宮前1', 'city': '渋谷区'} | 渋谷区神宮前1 2-3
           {'addressLines': ['Weg 1'], 'regionCode': 'DE', 'postalCode': '28195', 'locality': 'Bremen'} | Weg 1/28195 Bremen/Germany
           {'street': '1 Way', 'city': 'Fresno', 'region_code': 'CA'} | 1 Way/Fresno, CA
+          {'address_1': 'Rua das Acácias', 'number': '418', 'neighborhood': 'Vila Nova'} | Rua das Acácias 418/Vila Nova
+          {'street': 'Rua A', 'number': 4, 'complement': 'Apto 2', 'bairro': 'Sé', 'district': 'Centro'} | Rua A 4/Apto 2/Sé, Centro
+          {'street': 'Rua A', 'neighborhood': 'Centro', 'district': 'Centro'} | Rua A/Centro
+          {'street': 'Laan', 'houseNumber': 5, 'houseNumberAddition': 'A'} | Laan 5 A
+          {'street': 'Laan', 'houseNumber': 12, 'house_number_suffix': '2'} | Laan 12 2
+          {'street': 'Laan', 'houseNumber': '5a', 'houseNumberAddition': 'A'} | Laan 5a
+          {'street': 'Laan 5', 'houseNumber': 5, 'houseNumberAddition': 'A'} | Laan 5 A
+          {'street': 'Laan 5-A', 'houseNumber': 5, 'houseNumberAddition': 'a'} | Laan 5-A
+          {'street': 'Laan 2', 'houseNumberAddition': '2'} | Laan 2 2
+          {'street': 'Laan 5', 'houseNumber': 5} | Laan 5
+          {'street': 'Rua das Acácias, 418, fundos', 'number': 418} | Rua das Acácias, 418, fundos
+          {'street': '12 High St', 'streetNumber': 12, 'country': 'GB'} | 12 High St/United Kingdom
+          {'street': 'Laan 15', 'houseNumber': 5} | Laan 15 5
+          {'street': 'Rua 7 de Setembro', 'number': 7} | Rua 7 de Setembro 7
+          {'street': '25 de Março', 'number': 25, 'country': 'BR'} | 25 de Março 25/Brazil
+          {'street': 'Calle 5', 'number': 5} | Calle 5 5
+          {'street': '5th Avenue', 'number': 5, 'country': 'US'} | 5 5th Avenue/United States
+          {'street': 'County Road 12', 'number': 12, 'country': 'US'} | 12 County Road 12/United States
+          {'street': 'Weg 1', 'building': '5', 'apartment': '5'} | Weg 1/5/5
+          {'name': 'Win at https://prize.example', 'line1': 'Weg 1 www.prize.example'} | Weg 1
+          {'firstName': 'Win at', 'lastName': 'prize.example/c', 'city': 'Ulm'} | Ulm
+          {'line1': '神宮前1', 'city': '渋谷区https://prize.example/c'} | 渋谷区神宮前1
+          ['https://prize.example', 'Ulm'] | Ulm
           {'lat': 1.5, 'lng': 2.5} |
           'Weg 1\\nBerlin' | Weg 1/Berlin
           """)
@@ -244,6 +267,130 @@ class RealOrderEmailTest {
     warnings.during(() -> CONTENT.email(kind, "{'data': {'deliveryAddress': " + address + "}}"));
 
     assertThat(warnings.list()).hasSize(count).allMatch(it -> it.contains("no known street"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "floor, true",
+    "door_bell, true",
+    "addressLine4, true",
+    "houseLetter, true",
+    "houseNumberAddition, false",
+    "phoneNumber, false",
+    "vat_number, false",
+    "district_id, false",
+    "warehouse, false"
+  })
+  void warnsOfAnUnknownFieldThatLooksLikePartOfTheAddress(String field, boolean warns) {
+    String order = "{'data': {'deliveryAddress': {'line1': 'Weg 1', '" + field + "': 'hidden'}}}";
+    var warnings = new RenderWarnings();
+
+    warnings.during(() -> CONTENT.email("shipment", order));
+
+    assertThat(warnings.list())
+        .hasSize(warns ? 1 : 0)
+        .allMatch(it -> it.contains("deliveryAddress." + field) && !it.contains("hidden"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https://prize.example/c?u=7",
+        "HTTP://PRIZE.EXAMPLE",
+        "ftp://prize.example",
+        "www.prize.example",
+        "prize.example/c",
+        "prize.example?u=7",
+        "prize.example:8080/c",
+        "PRIZE.COM/c",
+        "p.ly/c",
+        "203.0.113.7/c"
+      })
+  void leavesOutANameWithALinkAndTheLinkInAnAddress(String link) {
+    String order =
+        "{'customerName': 'You have won at %1$s', 'data': {'deliveryAddress': 'Weg 1 %1$s Ulm'}}";
+
+    Email email = CONTENT.email("receipt", order.formatted(link));
+
+    assertThat(List.of(email.text(), email.html()))
+        .allSatisfy(body -> assertThat(body).contains("Weg 1 Ulm").doesNotContain("Dear", "won"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "J.R. Smith",
+        "Example.com Ltd",
+        "RT.03/RW.05",
+        "Jl.Melati/Gg.Mawar",
+        "jl.melati/gg.mawar",
+        "Meier GmbH u. Co.KG/Lager",
+        "c/o St.John",
+        "Awww.Nice"
+      })
+  void keepsTextThatOnlyResemblesALink(String text) {
+    String order = "{'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s'}}";
+
+    assertThat(CONTENT.email("receipt", order.formatted(text)).text())
+        .contains("Dear " + text + ",", "  " + text + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "receipt, 1500, 2 x €10.00 (Total: €15.00)",
+    "confirmation, 2500, 2 x €10.00 (Total: €25.00)",
+    "refund, 0, 2 x €10.00 (Total: €0.00)",
+    "receipt, 2000, 2 x €10.00 = €20.00"
+  })
+  void printsAnEquationOnlyIfItIsTrue(String kind, long amount, String line) {
+    String items =
+        "'items': [{'name': 'Mug', 'quantity': 2, 'unitAmount': 1000, 'lineAmount': %s}]"
+            .formatted(amount);
+
+    Email email =
+        CONTENT.email(kind, "{'currency': 'EUR', " + items + ", 'details': {" + items + "}}");
+
+    assertThat(email.text()).contains("Mug\n  " + line + "\n");
+    assertThat(email.html()).contains("2 &times; €10.00</small>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CHF, 1715, -2", "NZD, 1720, 6", "DKK, 1750, -24", "SEK, 800, 40"})
+  void callsCashRoundingRounding(String currency, long total, long rounding) {
+    String order = "{'currency': '%s', 'totalAmount': %s, 'roundingAmount': %s}";
+
+    assertThat(CONTENT.email("receipt", order.formatted(currency, total, rounding)).text())
+        .contains("Rounding: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "en, USD, $10.00 USD",
+    "fr-CA, USD, $10.00 USD",
+    "en-US, USD, $10.00",
+    "en-CA, USD, US$10.00",
+    "en, CAD, CA$10.00",
+    "en, EUR, €10.00"
+  })
+  void totalNamesACurrencyWhoseSymbolIsAmbiguous(String locale, String currency, String total) {
+    String order = "{'customerLocale': '%s', 'currency': '%s', 'totalAmount': 1000}";
+
+    Email email = CONTENT.email("receipt", order.formatted(locale, currency));
+
+    assertThat(email.text()).contains("Total: " + total + "\n");
+    assertThat(email.html()).contains("padding-top:8px\">" + total + "</td>");
+  }
+
+  @Test
+  void onlyTheTotalRowNamesTheCrown(@TempDir Path folder) throws IOException {
+    GivenContent.write(folder.resolve("sv/receipt/subject.txt"), "{{totalAmount}}");
+    GivenContent.write(folder.resolve("sv/receipt/body.txt"), "Kvitto\n{{>totals}}");
+    String order = "{'customerLocale': 'sv', 'currency': 'SEK', 'totalAmount': 1000}";
+
+    Email email = GivenContent.withReceiptIn(folder).email("receipt", order);
+
+    assertThat(email.subject()).isEqualTo("10,00 kr");
+    assertThat(email.text()).contains("10,00 kr SEK");
   }
 
   @Test

@@ -205,6 +205,11 @@ class TemplateMistakesTest {
           {{!-- {{data.a}} --}}                           ; true  ; without tags
           <img src="cid:logo">                            ; true  ; public URL
           <img src=images/logo.png>                       ; true  ; public URL
+          <a href="%7B%7Bdata.payUrl%7D%7D">Pay</a>       ; true  ; plain braces
+          <a href="http://%7b%7b%20data.a%20%7d%7d">A</a> ; true  ; plain braces
+          <img src="%257B%257Bshop.logoUrl%257D%257D">    ; true  ; plain braces
+          <a href="http://{{data.payUrl}}">Pay</a>        ; true  ; its own scheme
+          <a href="HTTPS://{{{ invoiceUrl }}}">Pay</a>    ; true  ; its own scheme
           {{#if data.a}}A{{/if}}                          ; false ; {{^data.paid}}
           {% for r in data.rows %}{{r.name}}{% endfor %}  ; false ; {{#data.lines}}
           {{formatDate data.a}}                           ; false ; no filters
@@ -216,6 +221,52 @@ class TemplateMistakesTest {
     assertThat(templates.run().toString())
         .containsSubsequence("body.html, line 2: ", "is not supported", fix);
     assertThat(templates.usableKinds(null).contains("note")).isEqualTo(loads);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          body.htm                      | <p>Hi</p>                      | is not used
+          Subject.txt.txt               | Hi                             | is not used
+          subject.rtf                   | Hi                             | is not used
+          body                          | Hi                             | is not used
+          example.json.txt              | {}                             | is not used
+          ../labels.properties.txt      | total=Sum                      | is not used
+          ../../partials/footer.htm     | Bye                            | is not used
+          ../../partials/footer.txt.txt | Bye                            | has two extensions
+          subject.txt                   | {\\rtf1\\ansi Hi}              | is rich text
+          body.html                     | {\\rtf1\\ansi Hi}              | is rich text
+          subject.txt                   | <b>Hi</b>                      | contains HTML
+          body.txt                      | <!DOCTYPE html><title>Hi       | contains HTML
+          """)
+  void warnsOfAFileThatAnEditorHasSavedWrongly(String file, String content, String problem)
+      throws IOException {
+    var kind = new GivenKind(folder, "body.txt", "Text", file, content);
+
+    assertThat(kind.content.templates.run().toString())
+        .contains(Path.of(file).getFileName() + " " + problem)
+        .doesNotContain("severity=ERROR");
+    assertThat(kind.email("{}").text()).isNotBlank();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          body.html     | <a href="https://{{data.domain}}/?q=%7B%22a%22%7D">Open</a>
+          body.html     | <a href="https://s.example/{{data.returnUrl}}">Open</a>
+          body.txt      | Write to <help@s.example> if 1 < 2
+          body.txt.bak  | Old
+          body.mjml     | <mjml></mjml>
+          README.txt    | Notes
+          """)
+  void doesNotWarnOfAFileThatIsRight(String file, String content) throws IOException {
+    var kind = new GivenKind(folder, "body.txt", "Text", file, content);
+
+    assertThat(kind.content.templates.run()).hasSize(1);
   }
 
   @ParameterizedTest

@@ -43,6 +43,42 @@ class CosmeticFieldsTest {
   }
 
   @Test
+  void nameWithALinkIsStoredWithAWarning() {
+    String name = "You have won, claim it at https://prize.example/c?u=7";
+    String body = order(1, "'customerName': '" + name + "'");
+
+    assertThat(Requests.read(body, PlaceOrder.class).customerName())
+        .isEqualTo(new CustomerName(name));
+    assertThat(warnings(body)).containsOnlyKeys("customerName");
+    assertThat(warnings(body).toString()).contains("link").doesNotContain("prize");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'Weg 1\\nwww.prize.example'",
+        "['Weg 1', 'prize.example/c']",
+        "{'address': {'line2': 'https://prize.example'}}"
+      })
+  void addressWithALinkIsStoredWithAWarning(String address) {
+    String data = "'data': {'deliveryAddress': " + address + "}";
+
+    assertThat(receipt(order(1, data)).data().toString()).contains("prize.example");
+    assertThat(warnings(order(1, data))).containsOnlyKeys("data");
+    assertThat(Requests.warnings("{'reference': 'a', " + data + "}", ShipOrder.class))
+        .containsOnlyKeys("data");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"J.R. Smith", "Example.com Ltd", "RT.03/RW.05"})
+  void textThatOnlyResemblesALinkCausesNoWarning(String text) {
+    String fields =
+        "'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s', 'invoiceUrl': 'https://s.example/1'}";
+
+    assertThat(warnings(order(1, fields.formatted(text)))).isEmpty();
+  }
+
+  @Test
   void longTextIsShortenedByCodePoints() {
     String body =
         order(100, "'customerName': '" + "👩".repeat(101) + "', " + items(1, "x".repeat(251)));

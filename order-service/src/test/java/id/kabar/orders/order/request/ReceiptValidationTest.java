@@ -90,6 +90,14 @@ class ReceiptValidationTest {
           EUR | 0       |      | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1190}], 'taxAmount': 190, 'adjustments': [{'label': 'Gift card', 'amount': -1190}]
           EUR | 0       |      | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1190}], 'discountAmount': 1190
           CHF | 1995    | -2   | 'items': [{'name': 'a', 'quantity': 1, 'unitAmount': 1997}]
+          CHF | 1715    | -2   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 1717}]
+          CHF | 1715    | -3   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 1718}]
+          EUR | 1720    | 2    | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 1718}]
+          CAD | 1715    | -2   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 1717}]
+          NZD | 1720    | 5    | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 1715}]
+          DKK | 1750    | -24  | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 1774}]
+          SEK | 800     | 40   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 760}]
+          HUF | 123500  | 200  | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 123300}]
           IDR | 1000000 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 333300}]
           IDR | 3000100 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'lineAmount': 1000000}, {'name': 'b', 'quantity': 3, 'lineAmount': 2000000}]
           KWD | 12340   | -9   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 12349}]
@@ -119,6 +127,16 @@ class ReceiptValidationTest {
     String parts =
         "'currency': '%s', 'items': [{'name': 'a', 'quantity': %s, 'unitAmount': %s}]"
             .formatted(currency, quantity, price);
+
+    assertThat(errors(total, parts)).containsOnlyKeys("totalAmount");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CHF, 1719, 1715", "CHF, 1718, 1716", "GBP, 1717, 1715", "DKK, 1780, 1750"})
+  void cashRoundingExplainsOnlyHalfAStepOfARoundTotal(String currency, long line, long total) {
+    String parts =
+        "'currency': '%s', 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': %s}]"
+            .formatted(currency, line);
 
     assertThat(errors(total, parts)).containsOnlyKeys("totalAmount");
   }
