@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import static id.kabar.notification.content.KnownFields.joined;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
+import id.kabar.support.values.TypedLinks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -68,12 +69,18 @@ final class PostalAddress {
 
   private PostalAddress() {}
 
-  /** Each line is text or a {@link Country}. */
+  /** Each line is text without links, or a {@link Country}. */
   static List<Object> lines(JsonNode address) {
     if (address.isArray()) {
       return address.valueStream().flatMap(each -> lines(each).stream()).toList();
     }
-    return address.isObject() ? ofObject(address) : List.copyOf(KnownFields.lines(address));
+    List<Object> lines = new ArrayList<>(KnownFields.lines(address));
+    if (address.isObject()) {
+      lines.addAll(ofObject(address, fieldsOf(address)));
+    }
+    lines.replaceAll(line -> line instanceof String text ? TypedLinks.removeFrom(text) : line);
+    lines.removeIf(""::equals);
+    return lines;
   }
 
   /** Whether an object has content, but no street under a known name. */
@@ -90,8 +97,7 @@ final class PostalAddress {
     return new KnownFields(address, "name", "address");
   }
 
-  private static List<Object> ofObject(JsonNode address) {
-    KnownFields fields = fieldsOf(address);
+  private static List<Object> ofObject(JsonNode address, KnownFields fields) {
     var countryObject = new KnownFields(address.path("country"));
     // In Google's addresses, regionCode is the country. In Magento's, it is the state.
     boolean ofGoogle = !fields.text("locality addresslines").isEmpty();
@@ -133,9 +139,9 @@ final class PostalAddress {
               .replaceAll("(?<=[\\w\\p{Nd}])\n(?=[\\w\\p{Nd}])", " ") // two numbers must not merge
               .replace("\n", HANGUL.matcher(region + city + street).find() ? " " : ""));
       lines.addAll(afterStreet(fields));
-      lines.addAll(List.of(company, firstOf(joined(" ", last, first), name)));
+      lines.addAll(List.of(company, recipient(joined(" ", last, first), name)));
     } else {
-      lines.addAll(List.of(firstOf(joined(" ", first, last), name), company));
+      lines.addAll(List.of(recipient(joined(" ", first, last), name), company));
       lines.addAll(street);
       lines.addAll(afterStreet(fields));
       lines.add(joined(", ", subdistrict, district));
@@ -146,8 +152,13 @@ final class PostalAddress {
     }
     lines.add(
         !place.isEmpty() && country.matches("([A-Za-z]{2,3})?") ? new Country(place) : country);
-    lines.removeIf(""::equals);
     return lines;
+  }
+
+  /** A name that contains a link is no name, so none of it is printed. */
+  private static String recipient(String fromParts, String whole) {
+    String name = firstOf(fromParts, whole);
+    return TypedLinks.occurIn(name) ? "" : name;
   }
 
   /** Of an ISO 3166-2 code such as US-TX, an address has only the letters after the country. */

@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.UnreadableRecord;
+import id.kabar.support.values.TypedLinks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,8 @@ final class TemplateVariables {
     variables.put("orderId", orderId);
     variables.put("orderNumber", number);
     variables.put("orderReference", number.isEmpty() ? orderId : number);
-    variables.put("customerName", name.length() > MAX_NAME_LENGTH ? "" : name);
+    variables.put(
+        "customerName", name.length() > MAX_NAME_LENGTH || TypedLinks.occurIn(name) ? "" : name);
     AmountVariables.add(event, variables);
     return variables;
   }

@@ -1,4 +1,4 @@
-/** The rules for a shop's times and amounts on which the services must agree. */
+/** The rules for a shop's times, amounts and text on which the services must agree. */
 @NullMarked
 package id.kabar.support.values;
 

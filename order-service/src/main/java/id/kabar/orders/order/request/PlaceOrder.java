@@ -18,6 +18,7 @@ import id.kabar.orders.origin.Origin;
 import id.kabar.orders.receipt.Adjustment;
 import id.kabar.orders.receipt.Item;
 import id.kabar.orders.receipt.Receipt;
+import id.kabar.support.values.TypedLinks;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -133,6 +134,9 @@ public record PlaceOrder(
   @Override
   public void crossCheck(Fields fields) {
     fields.read("customerEmail", customerEmail, EmailAddress::asRecipient);
+    if (customerName != null && TypedLinks.occurIn(customerName.value())) {
+      fields.warn("customerName", "contains a link, so emails leave the name out");
+    }
     if (revision != null && orderNumber == null) {
       fields.reject("orderNumber", "is required with a revision");
     }
