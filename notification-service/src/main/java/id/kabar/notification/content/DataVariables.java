@@ -28,11 +28,9 @@ final class DataVariables {
     variables.put("addressLines", address);
     variables.put(
         "hasAddress",
-        PostalAddress.lacksStreet(data.path("deliveryAddress"))
-            ? new Doubtful(
-                !address.isEmpty(),
-                "data.deliveryAddress has no known street field; send it as a list of lines")
-            : !address.isEmpty());
+        PostalAddress.warning(data.path("deliveryAddress"))
+            .<Object>map(warning -> new Doubtful(!address.isEmpty(), warning))
+            .orElse(!address.isEmpty()));
     variables.put("instructionLines", instructions);
     variables.put("hasInstructions", !instructions.isEmpty());
   }

@@ -3,6 +3,7 @@ package id.kabar.notification.content;
 import static java.util.stream.Collectors.joining;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +22,9 @@ final class KnownFields {
 
   private final Map<String, JsonNode> fields = new HashMap<>();
 
+  /** The shop's spelling of each name that no caller has requested. */
+  private final Map<String, String> unrequested = new LinkedHashMap<>();
+
   /** Also takes the fields of the objects that are nested under these names. */
   KnownFields(JsonNode object, String... nested) {
     add(object);
@@ -33,15 +37,18 @@ final class KnownFields {
     object.forEachEntry(
         (name, value) -> {
           if (!lines(value).isEmpty()) {
-            fields.putIfAbsent(
-                SEPARATORS.matcher(name).replaceAll("").toLowerCase(Locale.ROOT), value);
+            String key = SEPARATORS.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
+            fields.putIfAbsent(key, value);
+            unrequested.putIfAbsent(key, name);
           }
         });
   }
 
   /** Returns the lines of the first of these space-separated names that has any. */
   List<String> linesOf(String names) {
-    return Stream.of(names.split(" ", -1))
+    List<String> keys = List.of(names.split(" ", -1));
+    keys.forEach(unrequested::remove);
+    return keys.stream()
         .map(fields::get)
         .filter(Objects::nonNull)
         .findFirst()
@@ -52,6 +59,13 @@ final class KnownFields {
   /** Likewise, as one line; empty if absent. */
   String text(String names) {
     return String.join(" ", linesOf(names));
+  }
+
+  /** Returns the matching names, as the shop spells them, that no call above has requested. */
+  Stream<String> neverRequested(Pattern names) {
+    return unrequested.entrySet().stream()
+        .filter(field -> names.matcher(field.getKey()).matches())
+        .map(Map.Entry::getValue);
   }
 
   /** The non-empty lines of text, a number or a list of them. Objects have none. */

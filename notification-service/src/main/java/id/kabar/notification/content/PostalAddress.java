@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +41,18 @@ final class PostalAddress {
   private static final String STREET =
       "line1 address1 addressline1 streetline1 street1 street streetname streetaddress address addresslines lines"
           + " streetaddress1 streetandnumber addressline pobox";
+
+  private static final String NUMBER =
+      "housenumber housenumberorname streetnumber streetnr housenr houseno streetno number numero";
+
+  private static final String ADDITION =
+      "housenumberaddition housenumbersuffix housenumberextension streetnumberaddition streetnumbersuffix numberaddition numbersuffix addition";
+
+  /** The names of fields that a carrier may need, in the form that {@link KnownFields} compares. */
+  private static final Pattern LIKE_PART =
+      Pattern.compile(
+          "(?=.{1,50}$)(?!.*(phone|id$|type$|code$))(house|num|nr|ext|unit|ward|.*(street|floor|door|apartment|apt|flat|suite|room"
+              + "|building|block|entrance|stair|district|village|landmark|neighbo|complement|(line|address)\\d)).*");
 
   private static final Pattern REGION_CODE = Pattern.compile("^([A-Z]{2})-(?:\\d+|([A-Z]{1,3}))$");
 
@@ -83,8 +96,30 @@ final class PostalAddress {
     return lines;
   }
 
+  /** Describes what the printed address may lack. */
+  static Optional<String> warning(JsonNode address) {
+    return lacksStreet(address)
+        ? Optional.of("data.deliveryAddress has no known street field; send it as a list of lines")
+        : unknownParts(address)
+            .findFirst()
+            .map(
+                name ->
+                    "data.deliveryAddress."
+                        + name
+                        + " is unknown, so it is not printed; send the address as a list of lines");
+  }
+
+  private static Stream<String> unknownParts(JsonNode address) {
+    if (!address.isObject()) {
+      return address.valueStream().flatMap(PostalAddress::unknownParts);
+    }
+    KnownFields fields = fieldsOf(address);
+    ofObject(address, fields); // requests every known field
+    return fields.neverRequested(LIKE_PART);
+  }
+
   /** Whether an object has content, but no street under a known name. */
-  static boolean lacksStreet(JsonNode address) {
+  private static boolean lacksStreet(JsonNode address) {
     if (address.isArray()) {
       return address.valueStream().anyMatch(JsonNode::isObject)
           && address.valueStream().allMatch(PostalAddress::lacksStreet);
@@ -120,10 +155,12 @@ final class PostalAddress {
     String last = fields.text("lastname familyname surname");
     String name = fields.text("fullname recipientname recipient name");
     String company = fields.text("company companyname organization");
-    String subdistrict = fields.text("subdistrict kelurahan");
     String district =
         fields.text("district suburb dependentlocality kecamatan cityarea sublocality");
-    List<String> street = street(fields, NUMBER_BEFORE_STREET.contains(place));
+    String quarter = fields.text("neighborhood neighbourhood bairro barrio colonia");
+    String subdistrict =
+        joined(", ", quarter.equals(district) ? "" : quarter, fields.text("subdistrict kelurahan"));
+    List<String> street = street(fields, place);
     List<Object> lines = new ArrayList<>();
     if ((place.isEmpty() || LARGEST_FIRST.contains(place))
         && EAST_ASIAN.matcher(firstOf(city, region, String.join("", street))).lookingAt()) {
@@ -175,25 +212,27 @@ final class PostalAddress {
         : code.replaceFirst("$2");
   }
 
-  private static List<String> street(KnownFields fields, boolean numberFirst) {
-    List<String> lines = fields.linesOf(STREET);
-    String number = fields.text("housenumber housenumberorname streetnumber streetnr");
-    String street = String.join(" ", lines);
-    return number.isEmpty()
-        ? lines
-        : List.of(numberFirst ? joined(" ", number, street) : joined(" ", street, number));
+  private static List<String> street(KnownFields fields, String country) {
+    boolean numberFirst = NUMBER_BEFORE_STREET.contains(country);
+    return new StreetLines(fields.linesOf(STREET), numberFirst || country.isEmpty(), !numberFirst)
+        .with(fields.text(NUMBER), fields.text(ADDITION));
   }
 
+  /** Shops often copy one of the later fields into the second line. */
   private static List<String> afterStreet(KnownFields fields) {
-    return Stream.of(
-            "line2 address2 addressline2 streetline2 street2 streetaddress2 additionaladdressline1 additionalstreetinfo streetadditional",
-            "building",
-            "apartment flat suite unit",
-            "line3 address3 addressline3 additionaladdressline2 additionaladdressinfo")
-        .map(fields::linesOf)
-        .distinct()
-        .flatMap(List::stream)
-        .toList();
+    List<String> second =
+        fields.linesOf(
+            "line2 address2 addressline2 streetline2 street2 streetaddress2 additionaladdressline1 additionalstreetinfo streetadditional");
+    Stream<String> later =
+        Stream.of(
+                "complement complemento",
+                "building",
+                "apartment flat suite unit",
+                "line3 address3 addressline3 additionaladdressline2 additionaladdressinfo")
+            .map(fields::linesOf)
+            .filter(lines -> !lines.equals(second))
+            .flatMap(List::stream);
+    return Stream.concat(second.stream(), later).toList();
   }
 
   /** Returns the ISO code for a code or a name, or an empty string. */

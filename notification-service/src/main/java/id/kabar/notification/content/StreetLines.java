@@ -1,0 +1,61 @@
+package id.kabar.notification.content;
+
+import static id.kabar.notification.content.KnownFields.joined;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A street to which the house number and its addition are added, unless it certainly has them. A
+ * number that is printed twice loses no parcel, but a missing one does.
+ *
+ * @param mayStart whether a number at the start of a street is a house number in its country
+ * @param mayEnd likewise for a number at the end
+ */
+record StreetLines(List<String> lines, boolean mayStart, boolean mayEnd) {
+
+  /** Between a number and its addition, as in 5a, 5-A and 5/2, but not in 5th Avenue. */
+  private static final Pattern JOINT =
+      Pattern.compile("(?<=\\d)(?:[/-]?(?=\\p{L}(?!\\p{L})|\\p{L}++$)|[/-](?=\\d))");
+
+  /** Such a street is named by its number, as in Calle 5. */
+  private static final Pattern NUMBERED =
+      Pattern.compile("(rua|calle|carrera|avenida|av\\.?|ruta|route|road|street|highway) \\d++");
+
+  List<String> with(String number, String addition) {
+    String street = String.join(" ", lines);
+    String whole = withAddition(number, addition);
+    if (number.isEmpty() ? addition.isEmpty() : has(whole)) {
+      return lines;
+    }
+    if (number.isEmpty() || has(number)) {
+      return List.of(withAddition(street, addition));
+    }
+    return List.of(mayEnd ? joined(" ", street, whole) : joined(" ", whole, street));
+  }
+
+  private boolean has(String number) {
+    String wanted = comparable(number);
+    List<String> parts =
+        Stream.of(String.join(",", lines).split(",", -1)).map(StreetLines::comparable).toList();
+    String first = parts.getFirst();
+    return parts.contains(wanted)
+        || (mayStart && first.startsWith(wanted + " "))
+        || (mayEnd && first.endsWith(" " + wanted) && !NUMBERED.matcher(first).matches());
+  }
+
+  private static String withAddition(String text, String addition) {
+    String known = comparable(text);
+    String end = " " + comparable(addition);
+    int before = known.length() - end.length() - 1;
+    return before >= 0 && known.endsWith(end) && Character.isDigit(known.charAt(before))
+        ? text
+        : joined(" ", text, addition);
+  }
+
+  private static String comparable(String text) {
+    return JOINT.matcher(text.strip().toLowerCase(Locale.ROOT)).replaceAll(" ");
+  }
+}
