@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 /**
  * The largest difference between a total and its parts that rounding explains. A shop rounds both
  * the net and the gross amount of a unit or a line, so each may be off by one step, and any other
- * amount by half a step.
+ * amount by half a step. The total may also be rounded for a payment in cash.
  */
 final class Rounding {
 
@@ -23,9 +23,10 @@ final class Rounding {
     this.steps = new RoundingSteps(Currency.getInstance(currency));
   }
 
-  /** Returns whether rounding the items and the other amounts can cause the difference. */
-  boolean explains(BigInteger difference, LongStream otherAmounts) {
-    BigDecimal max = BigDecimal.valueOf(otherAmounts.map(steps::of).sum()).divide(BigDecimal.TWO);
+  /** Returns whether rounding the items, the total and the charges can cause the difference. */
+  boolean explains(BigInteger difference, long total, LongStream charges) {
+    long halves = Math.max(steps.of(total), steps.ofCash(total)) + charges.map(steps::of).sum();
+    BigDecimal max = BigDecimal.valueOf(halves).divide(BigDecimal.TWO);
     for (Item item : items) {
       max = max.add(BigDecimal.valueOf(steps.of(item.amount().longValue())));
       if (item.lineAmount() == null && item.unitAmount() != null) {

@@ -58,7 +58,7 @@ record Sum(Receipt parts, BigInteger itemsAmount, long total, Rounding rounding)
             taxIncluded() ? 0 : orZero(parts.taxAmount()),
             orZero(parts.discountAmount()));
     LongStream rounded = LongStream.concat(charges, adjustments()).filter(amount -> amount != 0);
-    return rounding.explains(difference, LongStream.concat(LongStream.of(total), rounded));
+    return rounding.explains(difference, total, rounded);
   }
 
   private BigInteger difference(boolean taxIncluded) {

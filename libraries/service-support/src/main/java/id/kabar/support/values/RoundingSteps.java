@@ -29,10 +29,24 @@ public record RoundingSteps(Currency currency) {
         : Math.max(1, majorUnit / 100);
   }
 
+  /** The step to which cash payments are rounded, if this total is a multiple of it; else 1. */
+  public long ofCash(long total) {
+    long step =
+        switch (currency.getCurrencyCode()) {
+          case "AUD", "CAD", "CHF", "EUR", "MYR", "SGD" -> 5;
+          case "HKD", "ILS", "NZD", "ZAR" -> 10;
+          case "DKK" -> 50;
+          case "CZK", "NOK", "SEK" -> 100;
+          case "HUF" -> 500;
+          default -> 1;
+        };
+    return total % step == 0 ? step : 1;
+  }
+
   /**
    * Whether the difference between a total and its parts may be a charge that the shop left out.
    */
   public boolean isLarge(long difference, long total) {
-    return Math.abs(difference) > FEW_STEPS * of(total);
+    return Math.abs(difference) > Math.max(FEW_STEPS * of(total), ofCash(total));
   }
 }
