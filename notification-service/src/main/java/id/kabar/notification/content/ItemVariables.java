@@ -90,7 +90,9 @@ final class ItemVariables {
               "shownUnitAmount",
               product.equals(amount) || !price.equals(money(derived, currency)) ? price : "",
               "lineAmount",
-              amount));
+              amount,
+              "lineAmountDiffers",
+              !product.equals(amount)));
     }
     return items;
   }

@@ -53,6 +53,15 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
     }
   }
 
+  /** A currency's code, which is shown only if the recipient cannot tell it from the symbol. */
+  record CodeIfAmbiguous(Currency currency) {
+    String in(Locale locale) {
+      return locale.getCountry().isEmpty() && currency.getSymbol(locale).matches("\\$|kr\\.?")
+          ? currency.getCurrencyCode()
+          : "";
+    }
+  }
+
   /** A JSON number with a fraction or an exponent. Unlike such a string, it may be an amount. */
   record Decimal(String text) {
 
@@ -84,6 +93,7 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
   Object format(Object value, @Nullable Currency ofOrder) {
     return switch (value) {
       case Money money -> new Formatted(money, money.format(amounts(money.currency())));
+      case CodeIfAmbiguous code -> code.in(amounts(code.currency()));
       case Quantity quantity -> new Formatted(quantity, quantity.format(amounts(ofOrder)));
       case Instant time -> new Formatted(time, withZone(Format.DATETIME, time.atZone(zone)));
       case PostalAddress.Country country -> country.nameIn(dates);

@@ -27,7 +27,7 @@ class CartsIT {
 
   private static final String AMOUNT = "(-?)[^\\d\\s]+ ?([\\d,.]+)";
   private static final Pattern ITEM =
-      Pattern.compile("(?m)^  (?:.* x .* = |Quantity: .* \\(Total: )" + AMOUNT + "\\)?$");
+      Pattern.compile("(?m)^  (?:.* x .* = |(?:.* x|Quantity:) .* \\(Total: )" + AMOUNT + "\\)?$");
   private static final Pattern CHARGE =
       Pattern.compile(
           "(?m)^(?:Discount|Shipping|Tax|VAT \\d+ %|Gift card|Rounding|Other): " + AMOUNT + "$");
