@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds what works in other template languages or mailers, and names the form that works here. */
+/**
+ * Finds what works in other template languages or mailers, or what an HTML editor has made of a
+ * tag, and names the form that works here.
+ */
 final class ForeignSyntax {
 
   private static final String CONDITION =
@@ -27,6 +30,8 @@ final class ForeignSyntax {
       List.of(
           new Rule("\\{\\{!--.*(?<!--)}}|\\{#.*|\\{%\\W*(end)?comment.*", COMMENT),
           new Rule("\\{\\{[!=].*", ""),
+          new Rule("[%&].*", "write the tag with plain braces, which an editor has encoded"),
+          new Rule("(?i)http.*", "the value has its own scheme, so remove the one before the tag"),
           new Rule(
               "\\{%\\W*(end)?for\\b.*|\\{\\{\\W*((each|with) |forloop\\.|@(index|first|last|key)\\b).*",
               LOOP),
@@ -55,6 +60,8 @@ final class ForeignSyntax {
       Pattern.compile(
           "(?is)\\{\\{.*?}}|\\{%.{1,200}?%}|\\{# .{1,200}? #}|\\*\\|\\w+\\|\\*"
               + "|(?<=\\s)(src|background)\\s*=\\s*+[\"']?+(cid:[^\\s\"'>]*|(?!//)[\\w./-]+\\.(png|jpe?g|gif|svg|webp))[\"']?"
+              + "|(%(25)?7B|&#123;|&#x7B;){2}.{1,200}?(%(25)?7D|&#125;|&#x7D;){2}"
+              + "|https?://\\{\\{[{&]? ?[\\w.]{0,200}(url|link) ?}}}?"
               + "|url\\([\"']?cid:[^)]*\\)");
 
   private ForeignSyntax() {}

@@ -42,6 +42,15 @@ public final class TemplateFolder {
   private static final String EXAMPLE = "example.json";
   private static final String REQUIRED = "required.txt";
 
+  /** The paths that an editor or a slip makes of a template's. Backups do not match. */
+  private static final Pattern LIKE_TEMPLATE =
+      Pattern.compile(
+          "(?i)(.*/)?((subject|body|example\\.json|required|labels)(\\.(txt|text|html?|properties|rtf|docx?|odt|mustache|hbs))*"
+              + "|partials/[^/]+\\.(text|htm|rtf|docx?|odt|mustache|hbs))");
+
+  private static final Pattern HTML =
+      Pattern.compile("(?i)<!doctype html|<br ?/?>|</(html|body|p|div|span|font|a|b|i|strong|em)>");
+
   private static final int MAX_DEPTH = 3;
 
   /** By normalized path, such as {@code pt-BR/receipt/body.txt}. */
@@ -164,6 +173,11 @@ public final class TemplateFolder {
           warnings.add(entry + " is not used: it belongs in a language folder, such as en/");
         } else if (depth == 1 && OF_KIND.matcher(name).matches()) {
           warnings.add(entry + " is not used: it belongs in a folder such as en/receipt/");
+        } else if (LIKE_TEMPLATE.matcher(path).matches()) {
+          warnings.add(
+              entry
+                  + " is not used: a kind has subject.txt, body.txt, body.html, example.json and required.txt,"
+                  + " a language has labels.properties, and a partial ends in .txt or .html");
         }
       } else if (prefix.equalsIgnoreCase(BrandFolder.PARENT + "/")) {
         var brand = new BrandFolder(entry);
@@ -204,9 +218,22 @@ public final class TemplateFolder {
 
   private void addFile(String path, Path file) {
     try {
-      add(path, file.toString(), Files.readAllBytes(file));
+      byte[] content = Files.readAllBytes(file);
+      add(path, file.toString(), content);
+      warnIfSavedWrongly(file, TemplateRules.decode(content).orElse(""));
     } catch (IOException e) {
       addUnreadableFile(path, file, failure(file, e));
+    }
+  }
+
+  private void warnIfSavedWrongly(Path file, String text) {
+    String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+    if (name.matches(".*\\.(txt|html?)\\.(txt|html)")) {
+      warnings.add(file + " has two extensions: remove one");
+    } else if (text.startsWith("{\\rtf")) {
+      warnings.add(file + " is rich text: save it as plain text");
+    } else if (name.endsWith(".txt") && HTML.matcher(text).find()) {
+      warnings.add(file + " contains HTML, which recipients see as text: use it only in body.html");
     }
   }
 
@@ -302,7 +329,7 @@ public final class TemplateFolder {
     return unreadable;
   }
 
-  /** Describes files that look like templates but are in the wrong place. */
+  /** Describes files that look like templates but have the wrong place, name or format. */
   Set<String> warnings() {
     return warnings;
   }
