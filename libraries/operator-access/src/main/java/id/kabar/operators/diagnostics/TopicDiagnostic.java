@@ -28,6 +28,7 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
@@ -104,6 +105,13 @@ public final class TopicDiagnostic implements Diagnostic {
                 (topic, required) -> findings.addAll(checkTopic(admin, topic, required)));
             groups.forEach(group -> findings.add(checkGroup(admin, group)));
           });
+    } catch (SslAuthenticationException e) {
+      findings.add(
+          Finding.error(
+              "The TLS handshake with Kafka failed: "
+                  + NestedExceptionUtils.getMostSpecificCause(e).getMessage(),
+              "For a private CA, set SPRING_KAFKA_SSL_BUNDLE=kafka and SPRING_SSL_BUNDLE_PEM_KAFKA_TRUSTSTORE_CERTIFICATE=file:CA_FILE."
+                  + " Also check the host names in the brokers' certificates, and any client certificate."));
     } catch (KafkaException e) {
       findings.add(
           Finding.error(

@@ -3,14 +3,18 @@ package id.kabar.operators.diagnostics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +69,20 @@ class TopicDiagnosticTest {
 
     assertThat(finding.severity()).isEqualTo(Severity.ERROR);
     assertThat(finding.message()).isEqualTo("Lacks DESCRIBE_CONFIGS on topic order.paid.");
+  }
+
+  @Test
+  void namesTheSslBundleAfterAFailedHandshake() {
+    Supplier<Admin> untrusted =
+        () -> {
+          throw new SslAuthenticationException("no valid certification path");
+        };
+
+    List<Finding> findings = new TopicDiagnostic(untrusted, Map.of(), List.of()).run();
+
+    assertThat(findings).hasSize(1);
+    assertThat(findings.getFirst().message()).contains("handshake", "certification path");
+    assertThat(findings.getFirst().fix()).contains("SPRING_KAFKA_SSL_BUNDLE");
   }
 
   private static Config config(String name, String value) {
