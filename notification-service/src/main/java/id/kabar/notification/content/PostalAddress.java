@@ -51,7 +51,7 @@ final class PostalAddress {
   /** The names of fields that a carrier may need, in the form that {@link KnownFields} compares. */
   private static final Pattern LIKE_PART =
       Pattern.compile(
-          "(?=.{1,50}$)(?!.*(phone|id$|type$|code$))(house|num|nr|ext|unit|ward|.*(street|floor|door|apartment|apt|flat|suite|room"
+          "(?=.{1,50}$)(?!.*(phone|id$|type$|code$))(house|num|nr|ext(?!ernal)|unit|ward|.*(street|floor|door|apartment|apt|flat|suite|room"
               + "|building|block|entrance|stair|district|village|landmark|neighbo|complement|(line|address)\\d)).*");
 
   private static final Pattern REGION_CODE = Pattern.compile("^([A-Z]{2})-(?:\\d+|([A-Z]{1,3}))$");

@@ -14,8 +14,8 @@ public final class TypedLinks {
           + "|\\.(?i:com|net|org|info|biz|app|top|xyz|shop|site|link|click|online|co|io|ly|me)";
 
   /**
-   * A scheme, www, or a host with a path or a query; a host alone may be a company's name. A host is
-   * read only from its first character, which keeps the time linear.
+   * A scheme, www, or a host with a path or a query; a host alone may be a company's name. A host
+   * is read only from its first character, which keeps the time linear.
    */
   private static final Pattern LINK =
       Pattern.compile(
