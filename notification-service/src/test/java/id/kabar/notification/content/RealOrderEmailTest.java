@@ -366,7 +366,7 @@ class RealOrderEmailTest {
   @ParameterizedTest
   @CsvSource({
     "en, USD, $10.00 USD",
-    "fr-CA, USD, $10.00 USD",
+    "fr-CA, USD, US$10.00",
     "en-US, USD, $10.00",
     "en-CA, USD, US$10.00",
     "en, CAD, CA$10.00",
