@@ -59,6 +59,25 @@ class ExportIT {
   }
 
   @Test
+  void formerAddressStaysHiddenAfterItWasErased() {
+    pay("#", "budi#", "'customerName': 'Ani Wijaya'");
+    email(
+        "#",
+        "'orderNumber': '#', 'reference': 'R', 'message': {'subject': 'For Budi#@example.com.', 'text': 'Sent to\\nbudi#@example.com, see ?to=budi#%40example.com or ask ani#@example.com'}");
+    report("/corrections", "'orderNumber': '#', 'customerEmail': 'ani#@example.com'");
+    String erasure = text("{'address': 'budi#@example.com', 'formerOnly': true}");
+    assertThat(shop.post("/erasures", erasure, Shop.operator()).text("kept")).isEqualTo("1");
+
+    JsonNode email = export("ani#", "requestedEmails").entries().required(0);
+
+    assertThat(email.required("to").asString()).isEqualTo(text("ani#@example.com"));
+    assertThat(email.required("subject").asString()).isEqualTo("For (another address).");
+    assertThat(email.required("text").asString())
+        .isEqualTo(
+            text("Sent to\n(another address), see (another address) or ask ani#@example.com"));
+  }
+
+  @Test
   void orderWhoseCorrectionFailedIsOnlyCounted() {
     pay("#", "budi#", "'customerName': 'Ani Wijaya'");
     email("#", "'orderNumber': '#'");
