@@ -17,7 +17,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -33,6 +33,14 @@ import tools.jackson.databind.node.ObjectNode;
 class Exports {
 
   static final String PLACEHOLDERS = "@kabar.invalid";
+
+  private static final String HIDDEN = "(another address)";
+
+  /** For the text of a JSON value. An escape is a match too, so that no address starts in one. */
+  private static final Pattern ADDRESS_OR_ESCAPE =
+      Pattern.compile(
+          "([^\\s\"\\\\<>()\\[\\],;:@]{1,64}?(?:@|%40)[\\p{L}\\p{M}\\p{N}.-]{1,253}\\.[\\p{L}\\p{M}\\p{N}-]+)"
+              + "|\\\\(?:u\\p{XDigit}{4}|.)");
 
   private static final int MAX_ROWS = 1000;
 
@@ -133,15 +141,20 @@ class Exports {
   /** The shop may have copied a former address into the name, the data or a message. */
   private static String withoutOthers(String entry, @Nullable Array former, EmailAddress customer)
       throws SQLException {
+    List<String> addresses = former == null ? List.of() : List.of((String[]) former.getArray());
+    if (addresses.stream().anyMatch(it -> it.endsWith(PLACEHOLDERS))) {
+      // Only its digest is left, so any address but the customer's may be the former one.
+      Pattern own = Pattern.compile(new StoredAddress(customer.spellings()).pattern());
+      return ADDRESS_OR_ESCAPE
+          .matcher(entry)
+          .replaceAll(it -> it.group(1) == null || own.matcher(it.group()).find() ? "$0" : HIDDEN);
+    }
     List<String> others =
-        Stream.of(former == null ? new String[0] : (String[]) former.getArray())
-            .filter(it -> !it.endsWith(PLACEHOLDERS))
+        addresses.stream()
             .map(EmailAddress::new)
             .filter(it -> !it.isSameMailbox(customer))
             .flatMap(it -> it.spellings().stream())
             .toList();
-    return others.isEmpty()
-        ? entry
-        : entry.replaceAll(new StoredAddress(others).pattern(), "(another address)");
+    return others.isEmpty() ? entry : entry.replaceAll(new StoredAddress(others).pattern(), HIDDEN);
   }
 }
