@@ -131,6 +131,22 @@ class EraseTest {
   }
 
   @Test
+  void cutOffListLeadsOnlyToACommandThatErasesNothing() throws IOException {
+    String response =
+        "{\"orders\": 21, \"addresses\": [], \"orderIds\": [], \"unfinished\": %s}"
+            .formatted(Collections.nCopies(21, "{\"orderNumber\": \"INV-3\"}"));
+    try (var deployment = new FakeDeployment(response)) {
+      answer(deployment, "erase");
+      String result = deployment.kabar("erase", "--address", "a@example.com").output();
+
+      assertThat(questions.getFirst()).contains("and 1 more, which --dry-run --json lists");
+      assertThat(result.lines().filter(it -> it.contains("order INV-3")))
+          .as("no later command can list the erased orders")
+          .hasSize(21);
+    }
+  }
+
+  @Test
   void scriptMustChooseEvenIfTheServiceWouldNotRequireIt() throws IOException {
     try (var deployment = new FakeDeployment(FORMER)) {
       var result = deployment.kabar("erase", "--address", "a@example.com");
