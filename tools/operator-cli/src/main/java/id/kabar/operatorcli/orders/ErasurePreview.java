@@ -71,14 +71,18 @@ record ErasurePreview(JsonNode response) {
       Terminal.caution("%s", list(FORMER, response.path("former")));
       Terminal.info("--former-only keeps them, and --all erases them too.");
     }
-    printUnfinished(response);
+    printUnfinished(response, MAX_LISTED);
     Terminal.info("Nothing was erased. The shop's outbox and waiting emails were not searched.");
   }
 
-  /** Takes order-service's preview or its result. */
-  static void printUnfinished(JsonNode response) {
+  /** Lists all orders of order-service's result, because no later command finds them again. */
+  static void printUnfinished(JsonNode erased) {
+    printUnfinished(erased, Integer.MAX_VALUE);
+  }
+
+  private static void printUnfinished(JsonNode response, int limit) {
     if (!response.path("unfinished").isEmpty()) {
-      Terminal.caution("%s", list(UNFINISHED, response.path("unfinished")));
+      Terminal.caution("%s", list(UNFINISHED, response.path("unfinished"), limit));
     }
   }
 
@@ -87,11 +91,15 @@ record ErasurePreview(JsonNode response) {
   }
 
   private static String list(String heading, JsonNode subjects) {
-    int omitted = subjects.size() - MAX_LISTED;
-    String end = omitted > 0 ? "\n  and " + omitted + " more, which --json lists" : "";
+    return list(heading, subjects, MAX_LISTED);
+  }
+
+  private static String list(String heading, JsonNode subjects, int limit) {
+    int omitted = subjects.size() - limit;
+    String end = omitted > 0 ? "\n  and " + omitted + " more, which --dry-run --json lists" : "";
     return subjects
         .valueStream()
-        .limit(MAX_LISTED)
+        .limit(limit)
         .map(ErasurePreview::describe)
         .collect(joining("\n  ", heading + "\n  ", end));
   }
