@@ -130,6 +130,18 @@ class ExportIT {
   }
 
   @Test
+  void silentConfirmationIsNoEmail() {
+    String placed = "'customerEmail': 'ani#@example.com', 'totalAmount': 9, 'payLater': true";
+    report("/orders", "'orderNumber': '#', 'notify': false, " + placed);
+    assertThat(export("ani#", "orders").entries().required(0).required("emails")).isEmpty();
+
+    report("/cancellations", "'orderNumber': '#'");
+
+    assertThat(export("ani#", "orders").entries().findValuesAsString("kind"))
+        .containsExactly("cancellation");
+  }
+
+  @Test
   void secretAndPrivateEmailsAreListedWithoutContent() {
     String to = "'to': 'ani#@example.com', ";
     email("1#", to + "'secret': true, 'data': {'code': 'hidden'}, " + FILE.formatted("hidden"));
