@@ -53,13 +53,10 @@ final class ExportSql {
           + """
             , 'event', json_build_object('id', event_id, 'at', at, 'receiptOf', case when kind = 'receipt' then o.id end))
           from (
-            select 'confirmation' as kind, confirmation_event_id as event_id, coalesce(
-              (select created_at from milestone where event_id = confirmation_event_id), o.created_at) as at
-            where confirmation_event_id is not null
+            select case reference when 'OrderConfirmed' then 'confirmation' else 'cancellation' end as kind, event_id, created_at as at
+            from milestone where order_id = o.id and reference in ('OrderConfirmed', 'OrderCancelled')
             union all select 'receipt', payment_event_id, coalesce(payment_recorded_at, paid_at)
             where status = 'PAID' and not payment_silent
-            union all select 'cancellation', event_id, created_at from milestone
-            where order_id = o.id and event_id <> all(array_remove(array[confirmation_event_id, payment_event_id], null))
             union all select 'cancellation', last_event_id, last_event_at
             where status = 'CANCELLED' and confirmation_event_id is null and last_event_id is not null
               and not exists (select from milestone where event_id = last_event_id)
