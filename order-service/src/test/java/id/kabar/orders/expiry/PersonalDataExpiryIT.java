@@ -299,6 +299,25 @@ class PersonalDataExpiryIT {
   }
 
   @Test
+  void exportCountsTheExpiredOrdersThatAnErasureWouldFind() {
+    pay("");
+    correct("right");
+    shop.placeOrder("private@example.com");
+    shop.placeOrder("private@example.com");
+    expireAfter(366);
+    String request = "{\"address\": \"private@example.com\", \"list\": \"%s\"}";
+
+    Response orders = shop.post("/erasures/export", request.formatted("orders"), Shop.operator());
+    Response emails =
+        shop.post("/erasures/export", request.formatted("requestedEmails"), Shop.operator());
+
+    assertThat(List.of(orders, emails))
+        .map(it -> it.text("expired") + " " + it.text("notIncluded"))
+        .containsExactly("2 1", "0 0");
+    assertThat(erase("private@example.com", false).text("orders")).isEqualTo("3");
+  }
+
+  @Test
   void unpublishedEventKeepsItsDataWhileOthersExpire() {
     String id = pay("").text("id");
     String email = shop.report("/emails", EMAIL, 1, "private", "").text("id");

@@ -32,11 +32,13 @@ class ExportTest {
         .hasSize(1001)
         .containsOnly("sent");
     assertThat(document.at("/requestedEmails/0/outcomes/0/status").asString()).isEqualTo("sent");
-    assertThat(document.get("notIncluded")).hasToString("{\"orders\":3,\"requestedEmails\":4}");
+    assertThat(document.get("notIncluded"))
+        .hasToString("{\"orders\":3,\"requestedEmails\":4,\"expiredOrders\":5}");
     assertThat(run.output())
         .contains("Zoë ./kabar up 100%", "0.10000000000000000001")
         .doesNotContain("internal");
-    assertThat(run.errors()).contains("2 orders and 1 requested email", "3 orders and 4", "Review");
+    assertThat(run.errors())
+        .contains("2 orders and 1 requested email", "3 orders and 4", "expired: 5", "Review");
   }
 
   @ParameterizedTest
@@ -83,7 +85,7 @@ class ExportTest {
             .formatted(Collections.nCopies(1001, RECEIPT))
         : """
         {'entries': [{'orderNumber': '1', 'emails': [], 'data': ['Zoë ./kabar up 100%', 0.10000000000000000001]}],
-         'notIncluded': 1, 'next': 'page-2'}
+         'notIncluded': 1, 'expired': 5, 'next': 'page-2'}
         """;
   }
 
