@@ -124,8 +124,13 @@ class Erasures implements ChangeType {
     }
   }
 
+  /** Uses a connection that has no timeout, because it reads every order. */
+  ExpiredOrders findExpired(EmailAddress customer) {
+    return ExpiredOrders.find(jdbc, customer);
+  }
+
   ErasurePreview preview(EmailAddress customer, boolean formerOnly) {
-    ExpiredOrders expired = ExpiredOrders.find(jdbc, customer);
+    ExpiredOrders expired = findExpired(customer);
     List<Subject> others = former.list(customer, expired);
     Matches all = find(new Request(customer, false, expired, UUID.randomUUID(), false), "");
     Matches found = formerOnly ? all.except(others) : all;

@@ -32,9 +32,11 @@ class ExportController {
       @Schema(description = "The previous page's `next`") @Nullable String after) {}
 
   private final Exports exports;
+  private final Erasures erasures;
 
-  ExportController(Exports exports) {
+  ExportController(Exports exports, Erasures erasures) {
     this.exports = exports;
+    this.erasures = erasures;
   }
 
   @Operation(
@@ -58,6 +60,9 @@ class ExportController {
             requireNonNull(query),
             requireNonNull(address),
             requireNonNullElse(after, Exports.Position.START));
+    if (after == null && ExportSql.ORDERS.equals(query)) {
+      page = page.with(erasures.findExpired(requireNonNull(address)));
+    }
     log.info(
         "Operator {} exported a page of a customer's data: {} {}, {} not included",
         operator.getName(),

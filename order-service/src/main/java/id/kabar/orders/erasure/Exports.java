@@ -57,7 +57,14 @@ class Exports {
           List<JsonNode> entries,
       @Schema(description = "How many others have the address, but may be another person's")
           int notIncluded,
-      @Schema(description = "Null on the last page") @Nullable String next) {}
+      @Schema(description = "How many of their orders have expired; 0 after the first page")
+          int expired,
+      @Schema(description = "Null on the last page") @Nullable String next) {
+
+    Page with(ExpiredOrders found) {
+      return new Page(entries, notIncluded + found.former().size(), found.own().size(), next);
+    }
+  }
 
   /** The last row of a page. */
   record Position(OffsetDateTime createdAt, UUID id) {
@@ -115,10 +122,10 @@ class Exports {
       if (entries.size() + notIncluded == MAX_ROWS || characters > MAX_CHARACTERS) {
         String next =
             rows.getString("id") + "/" + rows.getObject("created_at", OffsetDateTime.class);
-        return new Page(entries, notIncluded, next);
+        return new Page(entries, notIncluded, 0, next);
       }
     }
-    return new Page(entries, notIncluded, null);
+    return new Page(entries, notIncluded, 0, null);
   }
 
   private String withMessage(String entry, @Nullable UUID event) {

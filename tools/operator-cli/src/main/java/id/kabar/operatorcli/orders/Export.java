@@ -63,6 +63,11 @@ public final class Export implements Callable<Integer> {
       Terminal.note(
           "Not included, because they may be another person's: %s.", describe(orders, emails));
     }
+    if (counts.orders().expired() > 0) {
+      Terminal.note(
+          "Not included, because their personal data has expired: %s.",
+          Terminal.plural(counts.orders().expired(), "order"));
+    }
     Terminal.note(
         counts.orders().included() + counts.emails().included() == 0
             ? "Check the spelling; the customer may also have been erased, or their data may have expired."

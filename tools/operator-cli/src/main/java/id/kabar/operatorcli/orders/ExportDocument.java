@@ -27,7 +27,7 @@ final class ExportDocument {
 
   private static final int MAX_EVENTS = 1000;
 
-  record Count(long included, long notIncluded) {}
+  record Count(long included, long notIncluded, long expired) {}
 
   record Counts(Count orders, Count emails) {}
 
@@ -62,6 +62,7 @@ final class ExportDocument {
           .writeObjectPropertyStart("notIncluded")
           .writeNumberProperty("orders", ofOrders.notIncluded())
           .writeNumberProperty("requestedEmails", ofEmails.notIncluded())
+          .writeNumberProperty("expiredOrders", ofOrders.expired())
           .writeEndObject()
           .writeEndObject()
           .writeRaw('\n');
@@ -74,6 +75,7 @@ final class ExportDocument {
     ObjectNode request = json.createObjectNode().put("address", address).put("list", list);
     long included = 0;
     long notIncluded = 0;
+    long expired = 0;
     document.writeArrayPropertyStart(list);
     do {
       JsonNode page = post(ORDER_SERVICE, request);
@@ -86,10 +88,11 @@ final class ExportDocument {
       entries.forEach(document::writePOJO);
       included += entries.size();
       notIncluded += page.required("notIncluded").asLong();
+      expired += page.path("expired").asLong(0);
       request.set("after", page.required("next"));
     } while (request.hasNonNull("after"));
     document.writeEndArray();
-    return new Count(included, notIncluded);
+    return new Count(included, notIncluded, expired);
   }
 
   private void addOutcomes(List<JsonNode> emails) {
