@@ -175,11 +175,18 @@ interface ErasureContract extends ShopOutboxSteps {
     insert("correction", "A", "{\"orderNumber\": \"#\"}");
     drain();
     String request = json("x", "{\"address\": \"#@example.com\", \"formerOnly\": true}");
+    String undecided = json("x", "{\"address\": \"#@example.com\"}");
 
-    assertThat(api().post("/erasures", request, Shop.operator()).type())
-        .isEqualTo("address-in-doubt");
-    assertThat(api().post("/erasures/preview", request, Shop.operator()).body())
-        .contains(prefix() + "A");
+    for (Shop.Response rejected :
+        List.of(
+            api().post("/erasures", request, Shop.operator()),
+            api().post("/erasures/preview", request, Shop.operator()),
+            api().post("/erasures", undecided, Shop.operator()))) {
+      assertThat(rejected.type()).isEqualTo("address-in-doubt");
+      assertThat(rejected.text("detail")).contains(prefix() + "A", "formerOnly: false");
+    }
+    Shop.Response preview = api().post("/erasures/preview", undecided, Shop.operator());
+    assertThat(preview.text("former/0/orderNumber")).isEqualTo(prefix() + "A");
   }
 
   @Test

@@ -153,7 +153,8 @@ class EraseTest {
       var both = deployment.kabar("erase", "--address", "a@example.com", "--all", "--former-only");
 
       assertThat(List.of(result.code(), both.code())).doesNotContain(0);
-      assertThat(result.errors()).contains("order INV-1", "--former-only", "--all");
+      assertThat(result.errors())
+          .contains("order INV-1", "--former-only", "--all", "If a correction has failed");
       assertThat(deployment.requests()).singleElement().asString().contains("/erasures/preview");
 
       assertThat(deployment.kabar("erase", "--address", "a@example.com", "--all").code()).isZero();
