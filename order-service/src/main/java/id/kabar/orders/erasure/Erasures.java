@@ -131,6 +131,9 @@ class Erasures implements ChangeType {
 
   ErasurePreview preview(EmailAddress customer, boolean formerOnly) {
     ExpiredOrders expired = findExpired(customer);
+    if (formerOnly) {
+      former.requireNoDoubt(customer, expired);
+    }
     List<Subject> others = former.list(customer, expired);
     Matches all = find(new Request(customer, false, expired, UUID.randomUUID(), false), "");
     Matches found = formerOnly ? all.except(others) : all;
@@ -141,10 +144,12 @@ class Erasures implements ChangeType {
   /** Without {@code formerOnly}, it erases nothing unless both values have the same result. */
   Erased erase(EmailAddress customer, @Nullable Boolean formerOnly) {
     ExpiredOrders expired = ExpiredOrders.find(jdbc, customer);
+    boolean all = Boolean.FALSE.equals(formerOnly);
+    if (!all) {
+      former.requireNoDoubt(customer, expired);
+    }
     if (formerOnly == null) {
       former.requireNone(customer, expired);
-    } else if (formerOnly) {
-      former.requireNoDoubt(customer, expired);
     }
     boolean keep = Boolean.TRUE.equals(formerOnly);
     return erase(new Request(customer, keep, expired, UUID.randomUUID(), false));

@@ -15,7 +15,9 @@ record ErasurePreview(JsonNode response) {
   private static final int MAX_LISTED = 20;
 
   private static final String FORMER =
-      "The address of these was corrected, so they may belong to another person:";
+      "These have a correction of their address, so they may belong to another person:";
+  private static final String IN_DOUBT =
+      "If a correction has failed, Kabar cannot keep its order: resolve the correction first, or use --all.";
   private static final String UNFINISHED =
       "These orders are unpaid or unshipped, and get no more emails after the erasure:";
 
@@ -46,7 +48,8 @@ record ErasurePreview(JsonNode response) {
   IllegalArgumentException choiceRequired() {
     return new IllegalArgumentException(
         list(FORMER, response.path("former"))
-            + "\nNothing was erased. Add --former-only to erase only the address from them, or --all to erase them too and stop their emails.");
+            + "\nNothing was erased. Add --former-only to erase only the address from them, or --all to erase them too and stop their emails.\n"
+            + IN_DOUBT);
   }
 
   void confirmUnfinished(UnaryOperator<String> prompt) {
@@ -69,7 +72,7 @@ record ErasurePreview(JsonNode response) {
     }
     if (hasFormer()) {
       Terminal.caution("%s", list(FORMER, response.path("former")));
-      Terminal.info("--former-only keeps them, and --all erases them too.");
+      Terminal.info("--former-only keeps them, and --all erases them too. %s", IN_DOUBT);
     }
     printUnfinished(response, MAX_LISTED);
     Terminal.info("Nothing was erased. The shop's outbox and waiting emails were not searched.");
