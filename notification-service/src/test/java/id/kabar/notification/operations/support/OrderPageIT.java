@@ -315,7 +315,9 @@ class OrderPageIT extends ServiceWithWebhooks {
     assertThat(browser.isVisible("#order-full, #emails button")).isFalse();
 
     browser.click("#order-correct");
-    assertThat(browser.text("#act-text")).contains("Earlier emails are not sent again");
+    assertThat(browser.text("#act-text"))
+        .contains("Earlier emails are not sent again")
+        .doesNotContain("erasure");
     ORDERS.showsCorrectionAfterExpiry(order, "siti@neu.example");
     browser.tabTo("#act-to");
     browser.press("siti@neu.example", Keys.ENTER);

@@ -30,6 +30,6 @@ class OpenReportTest {
     String summary =
         OpenReport.of(JsonMapper.shared().readValue(json, RejectedReport.class)).summary();
 
-    assertThat(summary).contains(cause).endsWith(fix);
+    assertThat(summary).contains(cause).endsWith(fix).doesNotContain("asked for an erasure");
   }
 }
