@@ -86,7 +86,7 @@ export function correctAddress(order, email) {
   if (email && (order.key || email.otherRecipient || email.redirected)) return sendAgain(order, email, 'required', 'Correct the address');
   confirmAction({
     title: 'Correct the customer’s address', label: order.dataExpiredAt ? 'Correct' : 'Correct and send', to: 'required', reason: 'optional',
-    text: order.dataExpiredAt ? 'Later emails of this order go to this address. Earlier emails are not sent again, because their data has expired. Do not correct it if the customer has asked for an erasure.'
+    text: order.dataExpiredAt ? 'Later emails of this order go to this address. Earlier emails are not sent again, because their data has expired.'
         : 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one. All later emails go there too.',
     run: async ({ reason, to }) => {
       const after = await postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });

@@ -70,7 +70,7 @@ public record OpenReport(
           case "customer-data-expired" ->
               " after the customer's data had expired"
                   + effect
-                  + "Unless the customer has asked for an erasure, correct the order's address, even to the same one; the shop must then repeat its request.";
+                  + "Correct the order's address, even to the same one; the shop must then repeat its request.";
           case "customer-erased" ->
               " after the customer was erased" + effect + "An operator can dismiss this entry.";
           case "address-in-doubt" ->
