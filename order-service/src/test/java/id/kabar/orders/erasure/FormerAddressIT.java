@@ -244,6 +244,20 @@ class FormerAddressIT {
   }
 
   @Test
+  void erasureNamesTheEventsOfEmailsAboutOtherCustomersOrders() {
+    post("/payments", ORDER);
+    String email = "{'kind': 'gift', 'to': 'friend#@example.com', 'key': ";
+    String gift = post("/emails", email + "'1#', 'orderNumber': '#'}").text("eventId");
+    post("/emails", email + "'2#'}");
+
+    Shop.Response erased = erase("friend", false);
+
+    assertThat(erased.json().path("emailIds")).hasSize(2);
+    assertThat(erased.json().path("emailEventIds")).hasSize(1);
+    assertThat(erased.text("emailEventIds/0")).isEqualTo(gift);
+  }
+
+  @Test
   void addressIsMaskedInANewReasonAndErasedFromAnOldOne() {
     String order = post("/payments", ORDER).text("id");
     post("/corrections", CORRECTION);

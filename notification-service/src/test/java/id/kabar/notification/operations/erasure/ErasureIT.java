@@ -336,6 +336,64 @@ class ErasureIT extends RunningService {
   }
 
   @Test
+  void reasonsAboutAnEmailOfAnotherCustomersOrderAreBlanked() {
+    jdbc.sql(
+            """
+            with resent as (
+              insert into resend (event_id, order_id, original_id, operator, reason, recipient)
+              values (gen_random_uuid(), :order, :event, 'support', 'giftee phoned', 'g***@giftee.example')
+              returning event_id
+            ), closed as (
+              insert into dead_letter (reference, event_id, order_id, cause, detail, state, attempts,
+                                       first_failed_at, last_failed_at, settled_at, dead_letter_offset, headers)
+              select gen_random_uuid(), event_id, :order, 'REJECTED', '', 'DISCARDED', 1, now(), now(), now(), 0, '[]'
+              from resent
+              returning id
+            )
+            insert into dead_letter_audit (operator, action, letter_id, count, reason)
+            select 'support', 'DISCARD', id, 1, 'giftee moved' from closed;
+            insert into resend (event_id, order_id, operator, reason, recipient)
+            values (gen_random_uuid(), :order, 'support', 'the buyer phoned', 'b***@example.com')
+            """)
+        .param("order", order)
+        .param("event", event)
+        .update();
+    assertThat(database.columnsWith("giftee"))
+        .contains("dead_letter_audit.reason", "resend.reason", "resend.recipient");
+
+    post("/erasures", "{\"addresses\":[\"%s\"],\"events\":[\"%s\"]}".formatted(address, event))
+        .expect(200);
+
+    assertThat(database.columnsWith("giftee")).isEmpty();
+    assertThat(database.columnsWith("the buyer phoned")).contains("resend.reason");
+    assertThat(corrected.isErased(order, event, null)).isFalse();
+  }
+
+  @Test
+  void reasonsThatAnOlderVersionsErasureHasKeptAreBlankedByAnyErasure() {
+    database.execute(
+        """
+        insert into corrected_order (order_id, erased) values ('%1$s', true), ('%2$s', true);
+        delete from corrected_order_task where subject in ('%1$s', '%2$s');
+        insert into resend (event_id, order_id, operator, reason, recipient)
+        values (gen_random_uuid(), '%1$s', 'support', 'long since erased', 'l***@example.com');
+        with closed as (
+          insert into dead_letter (reference, event_id, order_id, cause, detail, state, attempts,
+                                   first_failed_at, last_failed_at, settled_at, dead_letter_offset, headers)
+          values (gen_random_uuid(), gen_random_uuid(), '%2$s', 'REJECTED', '', 'DISCARDED', 1, now(), now(), now(), 0, '[]')
+          returning id
+        )
+        insert into dead_letter_audit (operator, action, letter_id, count, reason)
+        select 'support', 'DISCARD', id, 1, 'long since erased' from closed
+        """
+            .formatted(UUID.randomUUID(), UUID.randomUUID()));
+
+    erase();
+
+    assertThat(database.columnsWith("long since erased")).isEmpty();
+  }
+
+  @Test
   void rejectsANullOrder() {
     String request = "{\"addresses\":[\"a@b.example\"],\"orders\":[null]}";
 

@@ -78,6 +78,16 @@ class EraseTest {
   }
 
   @Test
+  void passesTheEventsOfErasedEmailsToNotificationService() throws IOException {
+    String erased = "{\"addresses\": [], \"orderIds\": [], \"emailEventIds\": [\"e\"]}";
+    try (var deployment = new FakeDeployment(erased)) {
+      deployment.kabar("erase", "--address", "a@example.com");
+
+      assertThat(deployment.requests().getLast()).endsWith("\"kept\":[],\"events\":[\"e\"]}");
+    }
+  }
+
+  @Test
   void warnsThatTheShopsRowsArePending() throws IOException {
     String erased =
         """
