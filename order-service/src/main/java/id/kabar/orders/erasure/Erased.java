@@ -21,6 +21,8 @@ record Erased(
     List<String> orderIds,
     @Schema(description = "The emails to this address that belong to none of those orders")
         List<String> emailIds,
+    @Schema(description = "The `events` of notification-service's erasure")
+        List<String> emailEventIds,
     @Schema(description = "The orders and emails that lost only this former address") int kept,
     @Schema(description = "The `kept` of notification-service's erasure") List<UUID> keptIds,
     @Schema(description = Erased.UNFINISHED) List<FormerAddresses.Subject> unfinished,
@@ -46,6 +48,7 @@ record Erased(
         addresses,
         orderIds,
         emailIds,
+        emailEventIds,
         kept,
         keptIds,
         unfinished,
@@ -65,6 +68,7 @@ record Erased(
         addresses,
         Stream.concat(orderIds.stream(), later.orderIds.stream()).toList(),
         Stream.concat(emailIds.stream(), later.emailIds.stream()).toList(),
+        Stream.concat(emailEventIds.stream(), later.emailEventIds.stream()).toList(),
         kept + later.kept,
         Stream.concat(keptIds.stream(), later.keptIds.stream()).distinct().toList(),
         Stream.concat(unfinished.stream(), later.unfinished.stream()).toList(),

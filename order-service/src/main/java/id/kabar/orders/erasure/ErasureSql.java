@@ -155,6 +155,10 @@ final class ErasureSql {
       on conflict do nothing
       """;
 
+  /** The events that {@link #EMAILS} does not list. */
+  static final String UNLISTED_EVENTS =
+      "select event_id::text from email_request where event_id = any(:events::uuid[]) and order_id is not null";
+
   static final String COUNT_EMAILS_OF_ORDERS =
       "select count(*) from email_request where order_id = any(:orders::uuid[])";
 

@@ -258,6 +258,8 @@ class Erasures implements ChangeType {
     List<Subject> unfinished = unfinishedOrders(found);
     int keys = countKeysWith(customer, Stream.concat(found.ids(), kept.ids().stream()));
     int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
+    List<String> unlistedEvents =
+        statement(ErasureSql.UNLISTED_EVENTS, found).query((row, _) -> row.getString(1)).list();
     UUID[] addresses = addressIds(found, request.salt());
     statement(CustomerSql.BLANK_ORDERS, found)
         .param("placeholder", EmailAddress.ERASED.value())
@@ -299,6 +301,7 @@ class Erasures implements ChangeType {
         spellings,
         found.orders().stream().map(Found::id).toList(),
         found.emails().stream().map(FoundEmail::id).toList(),
+        unlistedEvents,
         kept.count(),
         kept.ids(),
         unfinished,

@@ -332,7 +332,8 @@ final class Erasures {
             Map.of(
                 "addresses", erased.required("addresses"),
                 "orders", ids,
-                "kept", erased.required("keptIds")))
+                "kept", erased.required("keptIds"),
+                "events", erased.required("emailEventIds")))
         .requireSuccess();
     return true;
   }

@@ -41,9 +41,13 @@ class ErasureController {
    * @param addresses all spellings of one mailbox
    * @param orders the ids of their orders and of the requested emails to them
    * @param kept order-service's {@code keptIds}; these emails lose only the address
+   * @param events order-service's {@code emailEventIds}; the reasons about these are blanked
    */
   record ErasureRequest(
-      @Nullable List<String> addresses, @Nullable List<UUID> orders, @Nullable List<UUID> kept) {}
+      @Nullable List<String> addresses,
+      @Nullable List<UUID> orders,
+      @Nullable List<UUID> kept,
+      @Nullable List<UUID> events) {}
 
   /**
    * What was erased, and what remains in Kafka.
@@ -83,7 +87,8 @@ class ErasureController {
             new ErasedCustomer(
                 new StoredAddress(addresses.stream().map(String::strip).toList()),
                 ids("orders", request.orders()),
-                ids("kept", request.kept())));
+                ids("kept", request.kept())),
+            ids("events", request.events()));
     log.info(
         "Operator {} erased a customer from {} waiting emails and {} dead letters",
         operator.getName(),
@@ -105,7 +110,7 @@ class ErasureController {
 
   private static Set<UUID> ids(String field, @Nullable List<UUID> ids) {
     if (ids != null && ids.stream().anyMatch(Objects::isNull)) {
-      throw Problems.badRequest(field + ": must be a list of order ids");
+      throw Problems.badRequest(field + ": must be a list of ids");
     }
     return ids == null ? Set.of() : Set.copyOf(ids);
   }

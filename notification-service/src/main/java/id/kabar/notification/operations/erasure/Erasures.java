@@ -50,6 +50,8 @@ class Erasures {
       SqlFile.read(Erasures.class, "dead-letters-of-erased-orders.sql");
   private static final String CLOSE_REFUSED = SqlFile.read(Erasures.class, "close-refused.sql");
   private static final String BLANK_REASONS = SqlFile.read(Erasures.class, "blank-reasons.sql");
+  private static final String WITH_REASONS =
+      SqlFile.read(Erasures.class, "erased-orders-with-reasons.sql");
 
   private static final UUID LOWEST_ID = new UUID(0, 0);
 
@@ -76,8 +78,12 @@ class Erasures {
     this.tasks = tasks;
   }
 
-  /** Erases a customer. Repeating the call after a failure completes the erasure. */
-  Counts erase(ErasedCustomer customer) {
+  /**
+   * Erases a customer. Repeating the call after a failure completes the erasure.
+   *
+   * @param events of their emails about other customers' orders, which must not be listed as erased
+   */
+  Counts erase(ErasedCustomer customer, Set<UUID> events) {
     orders.addErased(customer.orders());
     orders.refresh();
     Predicate<Stored<?>> theirs = row -> customer.isIn(row.payload(), row.order());
@@ -92,6 +98,9 @@ class Erasures {
     data.eraseFromReasons(customer.address());
     // Only the list leads to an email with a former address, if a restore gave its order a new id.
     tasks.runErasures(this::eraseListed);
+    List<UUID> erasedEarlier =
+        statements.query(WITH_REASONS, Map.of(), (row, _) -> row.getObject(1, UUID.class));
+    blankReasons(Stream.concat(events.stream(), erasedEarlier.stream()).toList());
     return new Counts(waiting, deadLetters);
   }
 

@@ -17,5 +17,7 @@ where letter_id = any(array(
     union all
     select id from dead_letter where event_id = any(:erased)
     union all
+    select id from dead_letter where event_id = any(array(select event_id from resend where original_id = any(:erased)))
+    union all
     select unnest(cast(:deadLetters as bigint[]))))
   and filter is null and reason is not null

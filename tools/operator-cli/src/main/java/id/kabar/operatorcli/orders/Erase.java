@@ -122,6 +122,9 @@ public final class Erase implements Callable<Integer> {
     erased.required("orderIds").forEach(ids::add);
     erased.path("emailIds").forEach(ids::add);
     erased.path("keptIds").forEach(request.putArray("kept")::add);
+    if (!erased.path("emailEventIds").isEmpty()) { // version 0.11.0 rejects the field
+      request.set("events", erased.path("emailEventIds"));
+    }
     ObjectNode result = JsonMapper.shared().createObjectNode();
     result.set("orderService", erased);
     try {
