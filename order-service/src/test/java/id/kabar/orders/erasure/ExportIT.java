@@ -130,6 +130,24 @@ class ExportIT {
   }
 
   @Test
+  void orderHasItsSilentCancellationAndAllItsAmounts() {
+    String paid = pay("P#", "ani#", "'taxAmount': 1, 'taxIncluded': true");
+    shop.sql().update("update orders set rounding_amount = 2 where id = ?::uuid", paid);
+    report("/cancellations", "'orderNumber': 'P#', 'notify': false");
+    String placed = "'orderNumber': 'R#', 'customerEmail': 'ani#@example.com', ";
+    report("/orders", placed + "'totalAmount': 8");
+    report("/orders", placed + "'totalAmount': 9, 'revision': 2");
+
+    ArrayNode orders = export("ani#", "orders").entries();
+
+    assertThat(orders.valueStream().map(it -> it.hasNonNull("cancelledAt")))
+        .containsExactly(true, false);
+    assertThat(List.of("/0/taxIncluded", "/0/roundingAmount", "/1/totalChanges/0/from"))
+        .map(path -> orders.at(path).toString())
+        .containsExactly("true", "2", "8");
+  }
+
+  @Test
   void silentConfirmationIsNoEmail() {
     String placed = "'customerEmail': 'ani#@example.com', 'totalAmount': 9, 'payLater': true";
     report("/orders", "'orderNumber': '#', 'notify': false, " + placed);
