@@ -30,10 +30,17 @@ final class ExportSql {
       then json_build_object(
         'orderNumber', coalesce(order_number, id::text), 'brand', brand, 'status', lower(status),
         'createdAt', o.created_at, 'paidAt', paid_at,
+        'cancelledAt', (
+          select case when type = 'CANCELLED' then coalesce(reported_at, recorded_at) end from order_change
+          where order_id = o.id and type in ('CANCELLED', 'REOPENED') order by position desc limit 1),
         'customerEmail', customer_email, 'customerName', customer_name, 'language', customer_locale,
         'addressCorrectedAt', array(select corrected_at from address_correction where order_id = o.id order by 1),
         'currency', currency, 'totalAmount', total_amount, 'shippingAmount', shipping_amount, 'taxAmount', tax_amount,
-        'discountAmount', discount_amount, 'items', items, 'adjustments', adjustments, 'data', data,
+        'taxIncluded', tax_included, 'discountAmount', discount_amount, 'roundingAmount', rounding_amount,
+        'totalChanges', array(
+          select json_build_object('changedAt', recorded_at, 'from', previous_amount, 'to', c.total_amount)
+          from order_change c where order_id = o.id and previous_amount <> c.total_amount order by position),
+        'items', items, 'adjustments', adjustments, 'data', data,
         'refunds', array(
           select json_build_object(
             'reference', reference, 'refundedAt', coalesce(refunded_at, r.created_at), 'amount', amount,
