@@ -313,7 +313,9 @@ final class Erasures {
   private boolean request(String address, boolean formerOnly) {
     world.relay.publish();
     var reply =
-        world.orderService.post("/erasures", Map.of("address", address, "formerOnly", formerOnly));
+        formerOnly
+            ? world.orderService.post("/erasures", Map.of("address", address, "formerOnly", true))
+            : requestAll(address);
     if (formerOnly
         && reply.isProblem("address-in-doubt")
         && shop.customers().stream()
@@ -336,5 +338,40 @@ final class Erasures {
                 "events", erased.required("emailEventIds")))
         .requireSuccess();
     return true;
+  }
+
+  /** Sets {@code formerOnly} only after Kabar has rejected the request without it. */
+  private SteppedService.Reply requestAll(String address) {
+    JsonNode preview = preview(address);
+    boolean corrected = shop.customers().stream().anyMatch(each -> wasCorrectedFrom(each, address));
+    var reply = world.orderService.post("/erasures", Map.of("address", address));
+    boolean rejected = reply.isProblem("former-address") || reply.isProblem("address-in-doubt");
+    Guarantee.ERASURE_REQUIRES_CHOICE.require(
+        preview.required("former").isEmpty() ? !rejected && !corrected : rejected,
+        () -> "the erasure of " + address + " returned " + reply + " after the preview " + preview);
+    if (!rejected) {
+      return reply;
+    }
+    Guarantee.ERASURE_REQUIRES_CHOICE.require(
+        preview(address).required("orders").equals(preview.required("orders")),
+        () -> "the rejected erasure of " + address + " has erased an order of " + preview);
+    return world.orderService.post("/erasures", Map.of("address", address, "formerOnly", false));
+  }
+
+  private JsonNode preview(String address) {
+    return world
+        .orderService
+        .post("/erasures/preview", Map.of("address", address))
+        .requireSuccess();
+  }
+
+  /** Limit: only the preview decides for an order that has rows, or after a loss or erasure. */
+  private boolean wasCorrectedFrom(Customer customer, String address) {
+    return !customer.usesTable
+        && customer.hasOrderInKabar()
+        && !customer.hasOnceExpired()
+        && shop.reports().stream().noneMatch(it -> it.lost || (it.isErasure() && it.inKabar))
+        && customer.addressesInKabar().contains(address)
+        && entrances.addressOf(customer).filter(it -> !it.equals(address)).isPresent();
   }
 }

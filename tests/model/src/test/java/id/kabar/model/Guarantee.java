@@ -51,6 +51,8 @@ enum Guarantee {
   CORRECTED_ADDRESS_CAN_BE_TRIED,
   REFUSED_EMAIL_CAN_BE_REDIRECTED,
   ERASED_EMAIL_IS_NOT_RETRIED,
+  /** Without {@code formerOnly}, an erasure covers no order that may be another person's. */
+  ERASURE_REQUIRES_CHOICE,
   EXPORT_HAS_ONLY_OWN_DATA,
   EXPORT_LISTS_OWN_ORDERS,
   SEARCH_FINDS_CUSTOMER;

@@ -109,9 +109,20 @@ final class Restores {
         lose(report);
       }
     }
+    oweMissedErasures();
     shop.noteForgottenCorrections(); // the reader polls before this step ends
     shop.customers().forEach(each -> each.rightAddress = Optional.empty());
     noteLostEvents();
+  }
+
+  /** Limit: a restore brings an expired standalone email back, so an operator erases it again. */
+  private void oweMissedErasures() {
+    for (Report erasure : shop.reports()) {
+      if (erasure.missed && !erasure.customer.hasOnceExpired()) {
+        erasure.missed = false;
+        erasure.state = State.OWED;
+      }
+    }
   }
 
   private void lose(Report report) {
