@@ -161,6 +161,7 @@ class AddressIndexesIT {
                   .param("limit", 21)
                   .param("orders", new String[0])
                   .param("expired", new UUID[] {UUID.randomUUID()})
+                  .param("unexpired", new UUID[] {UUID.randomUUID()})
                   .param("ids", new UUID[] {UUID.randomUUID()})
                   .param("names", new String[] {"3", "note/3"})
                   .param("number", "100")

@@ -298,6 +298,31 @@ class PersonalDataExpiryIT {
     assertThat(addressOf(id)).isEqualTo(ERASED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void orderThatExpiresDuringAnErasureIsErased(boolean formerOnly) {
+    String id = pay("").text("id");
+    // An erasure updates outbox_audit after its scan, and before it locks the orders.
+    shop.sql()
+        .execute(
+            """
+            create function expire_now() returns trigger language plpgsql as $$ begin
+              update orders
+              set customer_email = 'expired@kabar.invalid', data_expired_at = now(),
+                  expired_emails = array[encode(sha256(convert_to(order_number || chr(10) || customer_email, 'UTF8')), 'hex') || '@kabar.invalid']
+              where customer_email = 'private@example.com';
+              return null;
+            end $$;
+            create trigger expire_now before update on outbox_audit execute function expire_now()""");
+    try {
+      assertThat(erase("private@example.com", formerOnly).text("orders")).isEqualTo("1");
+    } finally {
+      shop.sql().execute("drop function expire_now cascade");
+    }
+
+    assertThat(addressOf(id)).isEqualTo(ERASED);
+  }
+
   @Test
   void exportCountsTheExpiredOrdersThatAnErasureWouldFind() {
     pay("");
