@@ -15,7 +15,12 @@ final class ErasureSql {
 
   /** The same with the {@link ExpiredOrders}. */
   static final String ORDERS_OR_EXPIRED =
-      ORDERS_OF + "or id = any(:expired::uuid[]) and customer_email <> 'erased@kabar.invalid'";
+      ORDERS_OF
+          + "or id = any(:expired::uuid[]) and customer_email <> 'erased@kabar.invalid' "
+          + "or id = any(:unexpired::uuid[]) and expired_emails is not null";
+
+  static final String UNEXPIRED_ORDERS =
+      "select id::uuid from (" + ORDERS_OF + ") found where :all or customer_email ~ :pattern";
 
   /** Computes the digest of ErasedAddress here, so that only the matches leave the database. */
   static final String EXPIRED_ORDERS =

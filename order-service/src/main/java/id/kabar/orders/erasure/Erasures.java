@@ -143,8 +143,8 @@ class Erasures implements ChangeType {
 
   /** Without {@code formerOnly}, it erases nothing unless both values have the same result. */
   Erased erase(EmailAddress customer, @Nullable Boolean formerOnly) {
-    ExpiredOrders expired = ExpiredOrders.find(jdbc, customer);
     boolean all = Boolean.FALSE.equals(formerOnly);
+    ExpiredOrders expired = ExpiredOrders.findForErasure(jdbc, customer, all);
     if (!all) {
       former.requireNoDoubt(customer, expired);
     }
@@ -237,6 +237,8 @@ class Erasures implements ChangeType {
             customer.pattern(),
             "expired",
             request.expired().erasedBy(request.formerOnly()),
+            "unexpired",
+            request.expired().unexpired().toArray(UUID[]::new),
             "salt",
             request.salt());
     List<Found> orders = jdbc.sql(ordersOf).params(address).query(Found.class).list();

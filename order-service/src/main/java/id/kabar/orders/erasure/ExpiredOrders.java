@@ -17,14 +17,35 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * @param own those that never had another address
  * @param former the others, including those that were corrected after their expiry
  * @param keptIds the ids of the former ones and of their events
+ * @param unexpired those that an erasure covers even if they expire after the scan
  */
-record ExpiredOrders(List<UUID> own, List<Subject> former, List<UUID> keptIds) {
+record ExpiredOrders(
+    List<UUID> own, List<Subject> former, List<UUID> keptIds, List<UUID> unexpired) {
 
-  static final ExpiredOrders NONE = new ExpiredOrders(List.of(), List.of(), List.of());
+  static final ExpiredOrders NONE = new ExpiredOrders(List.of(), List.of(), List.of(), List.of());
+
+  /**
+   * First reads the orders that still have the address, because neither the scan nor a later search
+   * finds one that expires in between.
+   *
+   * @param all whether the erasure also covers the orders that only formerly had the address
+   */
+  static ExpiredOrders findForErasure(JdbcClient jdbc, EmailAddress address, boolean all) {
+    List<UUID> unexpired =
+        jdbc.sql(ErasureSql.UNEXPIRED_ORDERS)
+            .param("spellings", address.spellings())
+            .param("pattern", address.pattern())
+            .param("all", all)
+            .query((row, _) -> row.getObject("id", UUID.class))
+            .list();
+    ExpiredOrders found = find(jdbc, address);
+    return new ExpiredOrders(found.own, found.former, found.keptIds, unexpired);
+  }
 
   /** Reads every order, because each has its own salt. Call it outside a transaction. */
   static ExpiredOrders find(JdbcClient jdbc, EmailAddress address) {
-    var found = new ExpiredOrders(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    var found =
+        new ExpiredOrders(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), List.of());
     jdbc.sql(ErasureSql.EXPIRED_ORDERS)
         .param("mailbox", address.mailbox().getBytes(UTF_8))
         .param("pattern", address.pattern())

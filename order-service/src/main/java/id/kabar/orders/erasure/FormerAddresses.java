@@ -117,8 +117,9 @@ record FormerAddresses(JdbcClient jdbc) {
   }
 
   private List<Subject> inDoubt(EmailAddress address, ExpiredOrders expired) {
+    Stream<UUID> own = Stream.concat(expired.own().stream(), expired.unexpired().stream());
     return jdbc.sql(FormerAddressSql.IN_DOUBT)
-        .param("expired", expired.own().toArray(UUID[]::new))
+        .param("expired", own.toArray(UUID[]::new))
         .param("spellings", address.spellings())
         .param("pattern", address.pattern())
         .query(new DataClassRowMapper<>(Subject.class))
