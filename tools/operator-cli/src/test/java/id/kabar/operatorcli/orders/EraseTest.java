@@ -57,7 +57,7 @@ class EraseTest {
           .contains(
               "1 order, 11 events, 1 stored response, 0 waiting emails and 1 dead letter.",
               "1 requested email and 0 attachments",
-              "Kept 1 order or email,",
+              "Kept 1 order or email, which may be another person's.",
               "1 row of the shop's outbox");
     }
   }
