@@ -193,7 +193,7 @@ public final class Erase implements Callable<Integer> {
     long kept = orders.path("kept").asLong(0);
     if (kept > 0) {
       Terminal.good(
-          "Kept %s %s, which lost only this former address.",
+          "Kept %s %s, which may be another person's.",
           kept, kept == 1 ? "order or email" : "orders and emails");
     }
     if (orders.path("rows").asLong(0) > 0) {
