@@ -60,13 +60,10 @@ class CutOffListsTest {
 
   @ParameterizedTest
   @CsvSource({"dead-letters jobs, next", "outbox parked, after"})
-  void pageNamesTheOptionThatContinuesIt(String command, String cursor) throws IOException {
-    assertThat(run(command, "{'rows': #, '" + cursor + "': 7}", 1)).contains("add --after 7");
-    try (var service = new FakeDeployment("{\"" + cursor + "\": null}")) {
-      assertThat(service.kabar((command + " --after 7").split(" ")).output())
-          .doesNotContain("--after");
-      assertThat(service.requests()).singleElement().asString().endsWith("?after=7");
-    }
+  void pageWithACursorSaysThatThereMayBeMore(String command, String cursor) throws IOException {
+    assertThat(run(command, "{'rows': #, '" + cursor + "': 7}", 1)).contains("There may be more");
+    assertThat(run(command, "{'rows': #, '" + cursor + "': null}", 1))
+        .doesNotContain("There may be more");
   }
 
   @ParameterizedTest

@@ -169,6 +169,8 @@ class EraseTest {
 
       assertThat(deployment.kabar("erase", "--address", "a@example.com", "--all").code()).isZero();
       assertThat(deployment.requests())
+          .as("a script that has chosen needs no second preview")
+          .hasSize(3)
           .anyMatch(it -> it.startsWith("POST /erasures ") && it.contains("\"formerOnly\":false"));
     }
   }
@@ -189,14 +191,14 @@ class EraseTest {
     String response =
         """
         {"orders": 21, "emails": 1, "addresses": [], "orderIds": [], "keysWithAddress": 2, "unfinished": [%s],
-         "keptInTopicsUntil": {"order.paid": "2030-01-15"}, "topicsAssumption": "Assumes a default."}
+         "keptInTopicsUntil": {"order.paid": "2030-01-15"}}
         """
             .formatted(String.join(",", Collections.nCopies(21, "{\"orderNumber\": \"100%s\"}")));
     try (var deployment = new FakeDeployment(response)) {
       assertThat(deployment.kabar("erase", "--address", "a@example.com", "--dry-run").output())
           .contains("21 orders and 1 requested email", "order 100%s", "and 1 more");
       assertThat(deployment.kabar("erase", "--address", "a@example.com").output())
-          .contains("order 100%s", "2, permanently", "until 2030-01-15", "Assumes a default.");
+          .contains("order 100%s", "2, permanently", "until 2030-01-15", "segment.ms of 7 days");
     }
   }
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -52,13 +51,13 @@ class ExportTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"address, order-service", "events, notification-service"})
-  void namesTheServiceThatNeedsAnUpgrade(String request, String service) throws IOException {
+  @ValueSource(strings = {"address", "events"})
+  void failsIfAServiceHasNoExport(String request) throws IOException {
     CommandRun run = export(it -> it.contains(request) ? FakeDeployment.NOT_FOUND : respond(it));
 
     assertThat(run.code()).isEqualTo(1);
     assertThat(run.output()).isEmpty();
-    assertThat(run.errors()).contains(service + " has no export", "0.12.0");
+    assertThat(run.errors()).contains("/erasures/export returned HTTP 404");
   }
 
   @Test
