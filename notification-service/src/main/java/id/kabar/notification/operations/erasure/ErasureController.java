@@ -32,9 +32,6 @@ class ErasureController {
   /** Kafka deletes only whole segments, and by default closes one after this time. */
   private static final Duration SEGMENT_TIME = Duration.ofDays(7);
 
-  private static final String TOPICS_ASSUMPTION =
-      "These dates assume that the topics have the retention of notification.topics, and Kafka's default segment.ms of 7 days.";
-
   /**
    * The customer.
    *
@@ -53,15 +50,11 @@ class ErasureController {
    * What was erased, and what remains in Kafka.
    *
    * @param matched whether any waiting email or dead letter was the customer's
-   * @param keptInTopicsUntil by topic
-   * @param topicsAssumption what these dates assume
+   * @param keptInTopicsUntil by topic; assumes the retention of notification.topics, and Kafka's
+   *     default segment.ms
    */
   record ErasureResult(
-      int waiting,
-      int letters,
-      boolean matched,
-      Map<String, Instant> keptInTopicsUntil,
-      String topicsAssumption) {}
+      int waiting, int letters, boolean matched, Map<String, Instant> keptInTopicsUntil) {}
 
   private final Erasures erasures;
   private final NotificationSettings settings;
@@ -104,8 +97,7 @@ class ErasureController {
         erased.waiting(),
         erased.deadLetters(),
         erased.waiting() + erased.deadLetters() > 0,
-        keptUntil,
-        TOPICS_ASSUMPTION);
+        keptUntil);
   }
 
   private static Set<UUID> ids(String field, @Nullable List<UUID> ids) {

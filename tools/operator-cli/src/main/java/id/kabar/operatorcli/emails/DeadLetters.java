@@ -307,15 +307,9 @@ public final class DeadLetters implements Callable<Integer> {
   void jobs(
       @Mixin OperatorCall call,
       @Parameters(paramLabel = "JOB", arity = "0..1", description = "Replay job id.")
-          @Nullable Long job,
-      @Option(
-              names = "--after",
-              paramLabel = "NEXT",
-              description = "Continue with the value that the previous page printed.")
-          @Nullable Long after) {
-    String page = after == null ? "" : "?after=" + after;
+          @Nullable Long job) {
     call.list(
-        PATH + "/jobs" + (job == null ? page : "/" + job), it -> CutOff.before(it.path("next")));
+        PATH + "/jobs" + (job == null ? "" : "/" + job), it -> CutOff.before(it.path("next")));
   }
 
   @Command(

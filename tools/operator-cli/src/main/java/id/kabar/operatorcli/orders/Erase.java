@@ -99,8 +99,12 @@ public final class Erase implements Callable<Integer> {
   /** Completes the scope, or throws. Version 0.11.0 of order-service would not require it. */
   static void decide(
       ServiceClient orders, String address, Scope scope, Optional<UnaryOperator<String>> terminal) {
+    boolean chosen = scope.formerOnly || scope.all;
+    if (chosen && terminal.isEmpty()) {
+      return;
+    }
     ErasurePreview preview = ErasurePreview.of(orders, address, scope.formerOnly);
-    if (preview.hasFormer() && !scope.formerOnly && !scope.all) {
+    if (preview.hasFormer() && !chosen) {
       scope.formerOnly = preview.asksToKeep(terminal.orElseThrow(preview::choiceRequired));
       scope.all = !scope.formerOnly;
       preview = scope.all ? preview : ErasurePreview.of(orders, address, true);
@@ -167,10 +171,7 @@ public final class Erase implements Callable<Integer> {
     }
     Terminal.info("  the email provider, backups and your own logs: according to their retention");
     Terminal.info(
-        "%s",
-        result
-            .at("/notificationService/topicsAssumption")
-            .asString("Kafka deletes whole segments, so its copies may stay 7 days longer."));
+        "These dates assume that the topics have the retention of notification.topics, and Kafka's default segment.ms of 7 days.");
     Terminal.info(
         "If the customer has just paid, an email may be in flight: repeat this command in a minute.");
   }

@@ -4,8 +4,6 @@ import static id.kabar.operatorcli.deployment.OperatorApi.NOTIFICATION_SERVICE;
 import static id.kabar.operatorcli.deployment.OperatorApi.ORDER_SERVICE;
 
 import id.kabar.operatorcli.deployment.Deployment;
-import id.kabar.operatorcli.deployment.OperatorApi;
-import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -78,7 +76,7 @@ final class ExportDocument {
     long expired = 0;
     document.writeArrayPropertyStart(list);
     do {
-      JsonNode page = post(ORDER_SERVICE, request);
+      JsonNode page = post(orders, request);
       JsonNode entries = page.required("entries");
       entries
           .valueStream()
@@ -97,7 +95,7 @@ final class ExportDocument {
 
   private void addOutcomes(List<JsonNode> emails) {
     List<JsonNode> events = emails.stream().map(email -> email.required("event")).toList();
-    JsonNode outcomes = post(NOTIFICATION_SERVICE, Map.of("events", events)).required("outcomes");
+    JsonNode outcomes = post(notifications, Map.of("events", events)).required("outcomes");
     for (int i = 0; i < emails.size(); i++) {
       ObjectNode email = (ObjectNode) emails.get(i);
       email.remove("event");
@@ -105,14 +103,7 @@ final class ExportDocument {
     }
   }
 
-  private JsonNode post(OperatorApi service, Object request) {
-    ServiceClient client = service == ORDER_SERVICE ? orders : notifications;
-    ServiceClient.Response response = client.call("POST", "/erasures/export", request);
-    if (response.status() == 404) {
-      throw new ServerFailed(
-          "%s has no export (%s returned HTTP 404). Upgrade all its instances to 0.12.0 or later."
-              .formatted(service, response.call()));
-    }
-    return response.orFail().json(json);
+  private JsonNode post(ServiceClient service, Object request) {
+    return service.call("POST", "/erasures/export", request).orFail().json(json);
   }
 }

@@ -34,15 +34,6 @@ public final class Outbox {
     @Nullable String error;
   }
 
-  /** A page of parked events. */
-  static final class Page extends Parked {
-    @Option(
-        names = "--after",
-        paramLabel = "NEXT",
-        description = "Continue with the value that the previous page printed.")
-    @Nullable Long after;
-  }
-
   /** What is done to parked events. */
   static class Retry extends Parked {
     @Option(names = "--all", description = "Select all parked events.")
@@ -95,8 +86,8 @@ public final class Outbox {
   }
 
   @Command(description = "List events that could not be published, with their errors.")
-  void parked(@Mixin OperatorCall call, @Mixin Page page) {
-    call.list("/outbox/parked" + page.query(), it -> CutOff.before(it.path("after")));
+  void parked(@Mixin OperatorCall call, @Mixin Parked parked) {
+    call.list("/outbox/parked" + parked.query(), it -> CutOff.before(it.path("after")));
   }
 
   @Command(description = "Retry parked events with a new set of attempts.")

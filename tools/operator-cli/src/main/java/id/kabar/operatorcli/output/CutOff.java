@@ -23,7 +23,7 @@ public final class CutOff {
   /** For a page whose cursor is null if it is the last. */
   public static void before(JsonNode cursor) {
     if (cursor.isNumber()) {
-      Terminal.note("For the next page, add --after %s", cursor);
+      Terminal.note("Only the first page is shown. There may be more.");
     }
   }
 }
