@@ -23,7 +23,7 @@ record Erased(
         List<String> emailIds,
     @Schema(description = "The `events` of notification-service's erasure")
         List<String> emailEventIds,
-    @Schema(description = "The orders and emails that were kept, because they may be another person's")
+    @Schema(description = "The orders and emails that were kept, and may be another person's")
         int kept,
     @Schema(description = "The `kept` of notification-service's erasure") List<UUID> keptIds,
     @Schema(description = Erased.UNFINISHED) List<FormerAddresses.Subject> unfinished,

@@ -63,7 +63,7 @@ class ExportIT {
     pay("#", "budi#", "'customerName': 'Ani Wijaya'");
     email(
         "#",
-        "'orderNumber': '#', 'reference': 'R', 'message': {'subject': 'For Budi#@example.com.', 'text': 'Sent to\\nbudi#@example.com, see ?to=budi#%40example.com or ask ani#@example.com'}");
+        "'orderNumber': '#', 'message': {'subject': 'For Budi#@example.com.', 'text': 'Sent to\\nbudi#@example.com, see ?to=budi#%40example.com or ask ani#@example.com'}");
     report("/corrections", "'orderNumber': '#', 'customerEmail': 'ani#@example.com'");
     String erasure = text("{'address': 'budi#@example.com', 'formerOnly': true}");
     assertThat(shop.post("/erasures", erasure, Shop.operator()).text("kept")).isEqualTo("1");
