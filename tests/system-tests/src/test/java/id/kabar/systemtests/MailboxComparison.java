@@ -98,7 +98,9 @@ record MailboxComparison(Kabar kabar, Mailpit mailbox, Path folder) {
               .replaceFirst("\r\n\r\n", "\r\nReply-To: " + VISITOR + "$0");
     }
     for (String copy : copies) {
-      assertThat(copy).containsOnlyOnce("X-Kabar-");
+      assertThat(copy.lines().filter(line -> line.startsWith("X-Kabar-")))
+          .map(line -> line.substring(0, line.indexOf(':')))
+          .containsExactly("X-Kabar-Event-Id", "X-Kabar-Envelope-To");
       assertThat(asSubmitted(copy)).as(to).isEqualTo(expected);
     }
     if (to.contains("signed")) {
