@@ -181,7 +181,7 @@ byId('replay-all').addEventListener('click', async () => {
       refusals: dry.refusals, reason: 'optional', rate: true, label: 'Replay', none: dry.replayed === 0,
       run: async ({ reason, perSecond }) => {
         const report = await request('POST', '/dead-letters/replay', { ...wanted, ...dry.counted, perSecond, reason, limit: dry.matched - dry.notLookedAt });
-        announce(report.job ? `Replay ${report.job.id} started for ${plural(report.replayed, 'dead letter')}.` : 'No dead letters were left to replay.');
+        announce(report.job ? `Replay ${report.job.id} started for ${plural(report.job.letters - report.job.refused, 'dead letter')}.` : 'No dead letters were left to replay.');
       },
     });
   } catch (problem) {

@@ -42,6 +42,8 @@ final class DumpFormat {
     return statement
         .replaceAll("\\bpublic\\.|\\bpg_catalog\\.|USING btree ", "")
         .replaceAll("(?<=')::text(?![\\w\\[])", "")
+        // PostgreSQL 18.7 adds these parentheses in an index.
+        .replaceAll("(?<=, )\\((\\(\\w+ AT TIME ZONE '\\w+'\\))\\)", "$1")
         .replace("timestamp with time zone", "timestamptz")
         .replace("ALTER TABLE ONLY ", "ALTER TABLE ")
         .replace("\n    ADD CONSTRAINT", " ADD CONSTRAINT")

@@ -599,12 +599,14 @@ class SupportActionsIT extends ServiceWithWebhooks {
   @Test
   void replayDoesNotCountAnErasedEmailAsSent() {
     rejectedReceipt();
+    UUID bounced = bounce(sent(request(ADDRESS)), NO_SUCH_USER);
     suspendSending();
     JsonNode job =
         operator().post("/dead-letters/replay", Map.of("ids", List.of(idOf(receipt)))).get("job");
 
     ORDERS.showsErasure(order);
     ORDERS.erased(order, receipt);
+    eventually().until(() -> deadLetterOf(bounced).startsWith("DISCARDED")); // the erasure was read
     activateSending();
 
     eventually().until(() -> deadLetterOf(receipt).startsWith("RESOLVED"));
