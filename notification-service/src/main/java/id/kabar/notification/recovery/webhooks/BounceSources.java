@@ -17,6 +17,10 @@ public class BounceSources {
     this.mailbox = mailbox.isConfigured();
   }
 
+  boolean any() {
+    return webhook || mailbox;
+  }
+
   /** Takes the identity of the email's provider, if the ledger has it. */
   public boolean cover(@Nullable String provider) {
     return webhook

@@ -1,6 +1,5 @@
 package id.kabar.notification.recovery.webhooks;
 
-import id.kabar.notification.provider.bounces.BounceMailbox;
 import id.kabar.notification.settings.EmailSettings;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -20,10 +19,9 @@ class UnmatchedReports {
   private final boolean enabled;
   private final Duration retention;
 
-  UnmatchedReports(
-      DeliveryReports reports, ReportReaders readers, BounceMailbox mailbox, EmailSettings email) {
+  UnmatchedReports(DeliveryReports reports, BounceSources sources, EmailSettings email) {
     this.reports = reports;
-    this.enabled = readers.anyEnabled() || mailbox.isConfigured();
+    this.enabled = sources.any();
     // A lost response is recovered by a retry, at the latest when its idempotency key expires.
     this.retention = email.idempotencyKeyTtl().plusHours(1);
   }
