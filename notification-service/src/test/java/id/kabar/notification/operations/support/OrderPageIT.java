@@ -158,13 +158,7 @@ class OrderPageIT extends ServiceWithWebhooks {
   void fixingAOneOffAddressLeavesTheCustomersAddress(String failure, String action) {
     UUID order = paidOrder(event);
     awaitSent(event);
-    UUID resend = UUID.randomUUID();
-    operator()
-        .post(
-            "/orders/" + order + "/emails",
-            Map.of("key", resend, "to", "kantor@kerja.example", "reason", "for the office"));
-    awaitSent(resend);
-    report("g" + resend, "bounced", messageOf(resend));
+    UUID resend = bouncedResendToTheOffice(order);
     jdbc.sql("update dead_letter set detail = ? where event_id = ?")
         .params(failure, resend)
         .update();
@@ -247,13 +241,7 @@ class OrderPageIT extends ServiceWithWebhooks {
   void oneOffResendIsFoundWithItsOwnAddressAndOffersTheCustomers() {
     UUID order = paidOrder(event);
     awaitSent(event);
-    UUID resend = UUID.randomUUID();
-    operator()
-        .post(
-            "/orders/" + order + "/emails",
-            Map.of("key", resend, "to", "kantor@kerja.example", "reason", "for the office"));
-    awaitSent(resend);
-    report("g" + resend, "bounced", messageOf(resend));
+    UUID resend = bouncedResendToTheOffice(order);
     jdbc.sql("update resend set at = at - interval '2 minutes'").update();
     open("#/?q=INV%2F" + order, "agent");
 
@@ -598,5 +586,16 @@ class OrderPageIT extends ServiceWithWebhooks {
 
   private void open(String fragment, String user) {
     browser.open("http://localhost:" + port + "/" + fragment, user, "secret");
+  }
+
+  private UUID bouncedResendToTheOffice(UUID order) {
+    UUID resend = UUID.randomUUID();
+    operator()
+        .post(
+            "/orders/" + order + "/emails",
+            Map.of("key", resend, "to", "kantor@kerja.example", "reason", "for the office"));
+    awaitSent(resend);
+    report("g" + resend, "bounced", messageOf(resend));
+    return resend;
   }
 }
