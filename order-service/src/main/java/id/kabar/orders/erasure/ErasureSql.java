@@ -15,7 +15,12 @@ final class ErasureSql {
 
   /** The same with the {@link ExpiredOrders}. */
   static final String ORDERS_OR_EXPIRED =
-      ORDERS_OF + "or id = any(:expired::uuid[]) and customer_email <> 'erased@kabar.invalid'";
+      ORDERS_OF
+          + "or id = any(:expired::uuid[]) and customer_email <> 'erased@kabar.invalid' "
+          + "or id = any(:unexpired::uuid[]) and expired_emails is not null";
+
+  static final String UNEXPIRED_ORDERS =
+      "select id::uuid from (" + ORDERS_OF + ") found where :all or customer_email ~ :pattern";
 
   /** Computes the digest of ErasedAddress here, so that only the matches leave the database. */
   static final String EXPIRED_ORDERS =
@@ -154,6 +159,10 @@ final class ErasureSql {
       from repeated_erasure, unnest(ids || salt) id where salt = :salt
       on conflict do nothing
       """;
+
+  /** The events that {@link #EMAILS} does not list. */
+  static final String UNLISTED_EVENTS =
+      "select event_id::text from email_request where event_id = any(:events::uuid[]) and order_id is not null";
 
   static final String COUNT_EMAILS_OF_ORDERS =
       "select count(*) from email_request where order_id = any(:orders::uuid[])";

@@ -124,8 +124,16 @@ class Erasures implements ChangeType {
     }
   }
 
+  /** Uses a connection that has no timeout, because it reads every order. */
+  ExpiredOrders findExpired(EmailAddress customer) {
+    return ExpiredOrders.find(jdbc, customer);
+  }
+
   ErasurePreview preview(EmailAddress customer, boolean formerOnly) {
-    ExpiredOrders expired = ExpiredOrders.find(jdbc, customer);
+    ExpiredOrders expired = findExpired(customer);
+    if (formerOnly) {
+      former.requireNoDoubt(customer, expired);
+    }
     List<Subject> others = former.list(customer, expired);
     Matches all = find(new Request(customer, false, expired, UUID.randomUUID(), false), "");
     Matches found = formerOnly ? all.except(others) : all;
@@ -135,11 +143,13 @@ class Erasures implements ChangeType {
 
   /** Without {@code formerOnly}, it erases nothing unless both values have the same result. */
   Erased erase(EmailAddress customer, @Nullable Boolean formerOnly) {
-    ExpiredOrders expired = ExpiredOrders.find(jdbc, customer);
+    boolean all = Boolean.FALSE.equals(formerOnly);
+    ExpiredOrders expired = ExpiredOrders.findForErasure(jdbc, customer, all);
+    if (!all) {
+      former.requireNoDoubt(customer, expired);
+    }
     if (formerOnly == null) {
       former.requireNone(customer, expired);
-    } else if (formerOnly) {
-      former.requireNoDoubt(customer, expired);
     }
     boolean keep = Boolean.TRUE.equals(formerOnly);
     return erase(new Request(customer, keep, expired, UUID.randomUUID(), false));
@@ -227,6 +237,8 @@ class Erasures implements ChangeType {
             customer.pattern(),
             "expired",
             request.expired().erasedBy(request.formerOnly()),
+            "unexpired",
+            request.expired().unexpired().toArray(UUID[]::new),
             "salt",
             request.salt());
     List<Found> orders = jdbc.sql(ordersOf).params(address).query(Found.class).list();
@@ -248,6 +260,8 @@ class Erasures implements ChangeType {
     List<Subject> unfinished = unfinishedOrders(found);
     int keys = countKeysWith(customer, Stream.concat(found.ids(), kept.ids().stream()));
     int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
+    List<String> unlistedEvents =
+        statement(ErasureSql.UNLISTED_EVENTS, found).query((row, _) -> row.getString(1)).list();
     UUID[] addresses = addressIds(found, request.salt());
     statement(CustomerSql.BLANK_ORDERS, found)
         .param("placeholder", EmailAddress.ERASED.value())
@@ -289,6 +303,7 @@ class Erasures implements ChangeType {
         spellings,
         found.orders().stream().map(Found::id).toList(),
         found.emails().stream().map(FoundEmail::id).toList(),
+        unlistedEvents,
         kept.count(),
         kept.ids(),
         unfinished,

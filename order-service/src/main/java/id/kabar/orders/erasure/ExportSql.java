@@ -30,10 +30,17 @@ final class ExportSql {
       then json_build_object(
         'orderNumber', coalesce(order_number, id::text), 'brand', brand, 'status', lower(status),
         'createdAt', o.created_at, 'paidAt', paid_at,
+        'cancelledAt', (
+          select case when type = 'CANCELLED' then coalesce(reported_at, recorded_at) end from order_change
+          where order_id = o.id and type in ('CANCELLED', 'REOPENED') order by position desc limit 1),
         'customerEmail', customer_email, 'customerName', customer_name, 'language', customer_locale,
         'addressCorrectedAt', array(select corrected_at from address_correction where order_id = o.id order by 1),
         'currency', currency, 'totalAmount', total_amount, 'shippingAmount', shipping_amount, 'taxAmount', tax_amount,
-        'discountAmount', discount_amount, 'items', items, 'adjustments', adjustments, 'data', data,
+        'taxIncluded', tax_included, 'discountAmount', discount_amount, 'roundingAmount', rounding_amount,
+        'totalChanges', array(
+          select json_build_object('changedAt', recorded_at, 'from', previous_amount, 'to', c.total_amount)
+          from order_change c where order_id = o.id and previous_amount <> c.total_amount order by position),
+        'items', items, 'adjustments', adjustments, 'data', data,
         'refunds', array(
           select json_build_object(
             'reference', reference, 'refundedAt', coalesce(refunded_at, r.created_at), 'amount', amount,
@@ -53,13 +60,10 @@ final class ExportSql {
           + """
             , 'event', json_build_object('id', event_id, 'at', at, 'receiptOf', case when kind = 'receipt' then o.id end))
           from (
-            select 'confirmation' as kind, confirmation_event_id as event_id, coalesce(
-              (select created_at from milestone where event_id = confirmation_event_id), o.created_at) as at
-            where confirmation_event_id is not null
+            select case reference when 'OrderConfirmed' then 'confirmation' else 'cancellation' end as kind, event_id, created_at as at
+            from milestone where order_id = o.id and reference in ('OrderConfirmed', 'OrderCancelled')
             union all select 'receipt', payment_event_id, coalesce(payment_recorded_at, paid_at)
             where status = 'PAID' and not payment_silent
-            union all select 'cancellation', event_id, created_at from milestone
-            where order_id = o.id and event_id <> all(array_remove(array[confirmation_event_id, payment_event_id], null))
             union all select 'cancellation', last_event_id, last_event_at
             where status = 'CANCELLED' and confirmation_event_id is null and last_event_id is not null
               and not exists (select from milestone where event_id = last_event_id)

@@ -59,6 +59,25 @@ class ExportIT {
   }
 
   @Test
+  void formerAddressStaysHiddenAfterItWasErased() {
+    pay("#", "budi#", "'customerName': 'Ani Wijaya'");
+    email(
+        "#",
+        "'orderNumber': '#', 'message': {'subject': 'For Budi#@example.com.', 'text': 'Sent to\\nbudi#@example.com, see ?to=budi#%40example.com or ask ani#@example.com'}");
+    report("/corrections", "'orderNumber': '#', 'customerEmail': 'ani#@example.com'");
+    String erasure = text("{'address': 'budi#@example.com', 'formerOnly': true}");
+    assertThat(shop.post("/erasures", erasure, Shop.operator()).text("kept")).isEqualTo("1");
+
+    JsonNode email = export("ani#", "requestedEmails").entries().required(0);
+
+    assertThat(email.required("to").asString()).isEqualTo(text("ani#@example.com"));
+    assertThat(email.required("subject").asString()).isEqualTo("For (another address).");
+    assertThat(email.required("text").asString())
+        .isEqualTo(
+            text("Sent to\n(another address), see (another address) or ask ani#@example.com"));
+  }
+
+  @Test
   void orderWhoseCorrectionFailedIsOnlyCounted() {
     pay("#", "budi#", "'customerName': 'Ani Wijaya'");
     email("#", "'orderNumber': '#'");
@@ -108,6 +127,36 @@ class ExportIT {
       assertThat(exported.get(i).findValuesAsString("id"))
           .containsExactlyInAnyOrderElementsOf(shop.inOutbox(orders.get(i), "eventId"));
     }
+  }
+
+  @Test
+  void orderHasItsSilentCancellationAndAllItsAmounts() {
+    String paid = pay("P#", "ani#", "'taxAmount': 1, 'taxIncluded': true");
+    shop.sql().update("update orders set rounding_amount = 2 where id = ?::uuid", paid);
+    report("/cancellations", "'orderNumber': 'P#', 'notify': false");
+    String placed = "'orderNumber': 'R#', 'customerEmail': 'ani#@example.com', ";
+    report("/orders", placed + "'totalAmount': 8");
+    report("/orders", placed + "'totalAmount': 9, 'revision': 2");
+
+    ArrayNode orders = export("ani#", "orders").entries();
+
+    assertThat(orders.valueStream().map(it -> it.hasNonNull("cancelledAt")))
+        .containsExactly(true, false);
+    assertThat(List.of("/0/taxIncluded", "/0/roundingAmount", "/1/totalChanges/0/from"))
+        .map(path -> orders.at(path).toString())
+        .containsExactly("true", "2", "8");
+  }
+
+  @Test
+  void silentConfirmationIsNoEmail() {
+    String placed = "'customerEmail': 'ani#@example.com', 'totalAmount': 9, 'payLater': true";
+    report("/orders", "'orderNumber': '#', 'notify': false, " + placed);
+    assertThat(export("ani#", "orders").entries().required(0).required("emails")).isEmpty();
+
+    report("/cancellations", "'orderNumber': '#'");
+
+    assertThat(export("ani#", "orders").entries().findValuesAsString("kind"))
+        .containsExactly("cancellation");
   }
 
   @Test

@@ -32,32 +32,29 @@ class ErasureController {
   /** Kafka deletes only whole segments, and by default closes one after this time. */
   private static final Duration SEGMENT_TIME = Duration.ofDays(7);
 
-  private static final String TOPICS_ASSUMPTION =
-      "These dates assume that the topics have the retention of notification.topics, and Kafka's default segment.ms of 7 days.";
-
   /**
    * The customer.
    *
    * @param addresses all spellings of one mailbox
    * @param orders the ids of their orders and of the requested emails to them
    * @param kept order-service's {@code keptIds}; these emails lose only the address
+   * @param events order-service's {@code emailEventIds}; the reasons about these are blanked
    */
   record ErasureRequest(
-      @Nullable List<String> addresses, @Nullable List<UUID> orders, @Nullable List<UUID> kept) {}
+      @Nullable List<String> addresses,
+      @Nullable List<UUID> orders,
+      @Nullable List<UUID> kept,
+      @Nullable List<UUID> events) {}
 
   /**
    * What was erased, and what remains in Kafka.
    *
    * @param matched whether any waiting email or dead letter was the customer's
-   * @param keptInTopicsUntil by topic
-   * @param topicsAssumption what these dates assume
+   * @param keptInTopicsUntil by topic; assumes the retention of notification.topics, and Kafka's
+   *     default segment.ms
    */
   record ErasureResult(
-      int waiting,
-      int letters,
-      boolean matched,
-      Map<String, Instant> keptInTopicsUntil,
-      String topicsAssumption) {}
+      int waiting, int letters, boolean matched, Map<String, Instant> keptInTopicsUntil) {}
 
   private final Erasures erasures;
   private final NotificationSettings settings;
@@ -83,7 +80,8 @@ class ErasureController {
             new ErasedCustomer(
                 new StoredAddress(addresses.stream().map(String::strip).toList()),
                 ids("orders", request.orders()),
-                ids("kept", request.kept())));
+                ids("kept", request.kept())),
+            ids("events", request.events()));
     log.info(
         "Operator {} erased a customer from {} waiting emails and {} dead letters",
         operator.getName(),
@@ -99,13 +97,12 @@ class ErasureController {
         erased.waiting(),
         erased.deadLetters(),
         erased.waiting() + erased.deadLetters() > 0,
-        keptUntil,
-        TOPICS_ASSUMPTION);
+        keptUntil);
   }
 
   private static Set<UUID> ids(String field, @Nullable List<UUID> ids) {
     if (ids != null && ids.stream().anyMatch(Objects::isNull)) {
-      throw Problems.badRequest(field + ": must be a list of order ids");
+      throw Problems.badRequest(field + ": must be a list of ids");
     }
     return ids == null ? Set.of() : Set.copyOf(ids);
   }

@@ -57,7 +57,7 @@ class EraseTest {
           .contains(
               "1 order, 11 events, 1 stored response, 0 waiting emails and 1 dead letter.",
               "1 requested email and 0 attachments",
-              "Kept 1 order or email,",
+              "Kept 1 order or email, which may be another person's.",
               "1 row of the shop's outbox");
     }
   }
@@ -74,6 +74,16 @@ class EraseTest {
 
       assertThat(result.output()).contains("Kept 1 order");
       assertThat(deployment.requests().getLast()).endsWith("\"orders\":[],\"kept\":[\"k\"]}");
+    }
+  }
+
+  @Test
+  void passesTheEventsOfErasedEmailsToNotificationService() throws IOException {
+    String erased = "{\"addresses\": [], \"orderIds\": [], \"emailEventIds\": [\"e\"]}";
+    try (var deployment = new FakeDeployment(erased)) {
+      deployment.kabar("erase", "--address", "a@example.com");
+
+      assertThat(deployment.requests().getLast()).endsWith("\"kept\":[],\"events\":[\"e\"]}");
     }
   }
 
@@ -131,17 +141,36 @@ class EraseTest {
   }
 
   @Test
+  void cutOffListLeadsOnlyToACommandThatErasesNothing() throws IOException {
+    String response =
+        "{\"orders\": 21, \"addresses\": [], \"orderIds\": [], \"unfinished\": %s}"
+            .formatted(Collections.nCopies(21, "{\"orderNumber\": \"INV-3\"}"));
+    try (var deployment = new FakeDeployment(response)) {
+      answer(deployment, "erase");
+      String result = deployment.kabar("erase", "--address", "a@example.com").output();
+
+      assertThat(questions.getFirst()).contains("and 1 more, which --dry-run --json lists");
+      assertThat(result.lines().filter(it -> it.contains("order INV-3")))
+          .as("no later command can list the erased orders")
+          .hasSize(21);
+    }
+  }
+
+  @Test
   void scriptMustChooseEvenIfTheServiceWouldNotRequireIt() throws IOException {
     try (var deployment = new FakeDeployment(FORMER)) {
       var result = deployment.kabar("erase", "--address", "a@example.com");
       var both = deployment.kabar("erase", "--address", "a@example.com", "--all", "--former-only");
 
       assertThat(List.of(result.code(), both.code())).doesNotContain(0);
-      assertThat(result.errors()).contains("order INV-1", "--former-only", "--all");
+      assertThat(result.errors())
+          .contains("order INV-1", "--former-only", "--all", "If a correction has failed");
       assertThat(deployment.requests()).singleElement().asString().contains("/erasures/preview");
 
       assertThat(deployment.kabar("erase", "--address", "a@example.com", "--all").code()).isZero();
       assertThat(deployment.requests())
+          .as("a script that has chosen needs no second preview")
+          .hasSize(3)
           .anyMatch(it -> it.startsWith("POST /erasures ") && it.contains("\"formerOnly\":false"));
     }
   }
@@ -162,14 +191,14 @@ class EraseTest {
     String response =
         """
         {"orders": 21, "emails": 1, "addresses": [], "orderIds": [], "keysWithAddress": 2, "unfinished": [%s],
-         "keptInTopicsUntil": {"order.paid": "2030-01-15"}, "topicsAssumption": "Assumes a default."}
+         "keptInTopicsUntil": {"order.paid": "2030-01-15"}}
         """
             .formatted(String.join(",", Collections.nCopies(21, "{\"orderNumber\": \"100%s\"}")));
     try (var deployment = new FakeDeployment(response)) {
       assertThat(deployment.kabar("erase", "--address", "a@example.com", "--dry-run").output())
           .contains("21 orders and 1 requested email", "order 100%s", "and 1 more");
       assertThat(deployment.kabar("erase", "--address", "a@example.com").output())
-          .contains("order 100%s", "2, permanently", "until 2030-01-15", "Assumes a default.");
+          .contains("order 100%s", "2, permanently", "until 2030-01-15", "segment.ms of 7 days");
     }
   }
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,11 +31,13 @@ class ExportTest {
         .hasSize(1001)
         .containsOnly("sent");
     assertThat(document.at("/requestedEmails/0/outcomes/0/status").asString()).isEqualTo("sent");
-    assertThat(document.get("notIncluded")).hasToString("{\"orders\":3,\"requestedEmails\":4}");
+    assertThat(document.get("notIncluded"))
+        .hasToString("{\"orders\":3,\"requestedEmails\":4,\"expiredOrders\":5}");
     assertThat(run.output())
         .contains("Zoë ./kabar up 100%", "0.10000000000000000001")
         .doesNotContain("internal");
-    assertThat(run.errors()).contains("2 orders and 1 requested email", "3 orders and 4", "Review");
+    assertThat(run.errors())
+        .contains("2 orders and 1 requested email", "3 orders and 4", "expired: 5", "Review");
   }
 
   @ParameterizedTest
@@ -50,13 +51,13 @@ class ExportTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"address, order-service", "events, notification-service"})
-  void namesTheServiceThatNeedsAnUpgrade(String request, String service) throws IOException {
+  @ValueSource(strings = {"address", "events"})
+  void failsIfAServiceHasNoExport(String request) throws IOException {
     CommandRun run = export(it -> it.contains(request) ? FakeDeployment.NOT_FOUND : respond(it));
 
     assertThat(run.code()).isEqualTo(1);
     assertThat(run.output()).isEmpty();
-    assertThat(run.errors()).contains(service + " has no export", "0.12.0");
+    assertThat(run.errors()).contains("/erasures/export returned HTTP 404");
   }
 
   @Test
@@ -83,7 +84,7 @@ class ExportTest {
             .formatted(Collections.nCopies(1001, RECEIPT))
         : """
         {'entries': [{'orderNumber': '1', 'emails': [], 'data': ['Zoë ./kabar up 100%', 0.10000000000000000001]}],
-         'notIncluded': 1, 'next': 'page-2'}
+         'notIncluded': 1, 'expired': 5, 'next': 'page-2'}
         """;
   }
 
