@@ -111,7 +111,7 @@ class FolderKindTest {
         .containsExactly(
             "https://own.example/https%3A%2F%2Fnote.example",
             "https://pay.example", "https://map.example");
-    assertThat(html).contains("Dear https://name.example", "pay.example</a><br>");
+    assertThat(html).contains("pay.example</a><br>").doesNotContain("name.example");
   }
 
   @Test
