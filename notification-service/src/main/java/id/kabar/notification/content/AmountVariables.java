@@ -27,7 +27,9 @@ final class AmountVariables {
     variables.put("amount", total);
     variables.put("totalAmount", total);
     variables.put("currency", currency.getCurrencyCode());
-    variables.put("ambiguousCurrency", new ValueFormats.CodeIfAmbiguous(currency));
+    variables.put(
+        "ambiguousCurrency",
+        new ValueFormats.CodeIfAmbiguous(currency, EmailRenderer.locale(event)));
     variables.put("items", items);
     variables.put("hasItems", !items.isEmpty());
     variables.put("subtotal", new Money(subtotal, currency));

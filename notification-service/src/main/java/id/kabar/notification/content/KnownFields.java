@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -22,8 +21,8 @@ final class KnownFields {
 
   private final Map<String, JsonNode> fields = new HashMap<>();
 
-  /** The shop's spelling of each name that no caller has requested. */
-  private final Map<String, String> unrequested = new LinkedHashMap<>();
+  /** The shop's spelling of each name whose text no caller has got. */
+  private final Map<String, String> unused = new LinkedHashMap<>();
 
   /** Also takes the fields of the objects that are nested under these names. */
   KnownFields(JsonNode object, String... nested) {
@@ -39,7 +38,7 @@ final class KnownFields {
           if (!lines(value).isEmpty()) {
             String key = SEPARATORS.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
             fields.putIfAbsent(key, value);
-            unrequested.putIfAbsent(key, name);
+            unused.putIfAbsent(key, name);
           }
         });
   }
@@ -47,13 +46,16 @@ final class KnownFields {
   /** Returns the lines of the first of these space-separated names that has any. */
   List<String> linesOf(String names) {
     List<String> keys = List.of(names.split(" ", -1));
-    keys.forEach(unrequested::remove);
-    return keys.stream()
-        .map(fields::get)
-        .filter(Objects::nonNull)
-        .findFirst()
-        .map(KnownFields::lines)
-        .orElse(List.of());
+    List<String> chosen = keys.stream().flatMap(this::linesIfGiven).findFirst().orElse(List.of());
+    String text = String.join(" ", chosen);
+    keys.stream()
+        .filter(key -> linesIfGiven(key).flatMap(List::stream).allMatch(text::contains))
+        .forEach(unused::remove);
+    return chosen;
+  }
+
+  private Stream<List<String>> linesIfGiven(String key) {
+    return Stream.ofNullable(fields.get(key)).map(KnownFields::lines);
   }
 
   /** Likewise, as one line; empty if absent. */
@@ -61,9 +63,9 @@ final class KnownFields {
     return String.join(" ", linesOf(names));
   }
 
-  /** Returns the matching names, as the shop spells them, that no call above has requested. */
-  Stream<String> neverRequested(Pattern names) {
-    return unrequested.entrySet().stream()
+  /** Returns the matching names, as the shop spells them, whose text no call above has returned. */
+  Stream<String> unused(Pattern names) {
+    return unused.entrySet().stream()
         .filter(field -> names.matcher(field.getKey()).matches())
         .map(Map.Entry::getValue);
   }

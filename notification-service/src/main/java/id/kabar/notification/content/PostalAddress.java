@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toUnmodifiableMap;
 import id.kabar.support.values.TypedLinks;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,16 +44,18 @@ final class PostalAddress {
           + " streetaddress1 streetandnumber addressline pobox";
 
   private static final String NUMBER =
-      "housenumber housenumberorname streetnumber streetnr housenr houseno streetno number numero";
+      "housenumber housenumberorname streetnumber streetnr housenr houseno streetno number numero hausnummer huisnummer nomor";
 
   private static final String ADDITION =
-      "housenumberaddition housenumbersuffix housenumberextension streetnumberaddition streetnumbersuffix numberaddition numbersuffix addition";
+      "housenumberaddition housenumbersuffix housenumberextension streetnumberaddition streetnumbersuffix numberaddition numbersuffix addition toevoeging";
 
   /** The names of fields that a carrier may need, in the form that {@link KnownFields} compares. */
   private static final Pattern LIKE_PART =
       Pattern.compile(
-          "(?=.{1,50}$)(?!.*(phone|id$|type$|code$))(house|num|nr|ext(?!ernal)|unit|ward|.*(street|floor|door|apartment|apt|flat|suite|room"
-              + "|building|block|entrance|stair|district|village|landmark|neighbo|complement|(line|address)\\d)).*");
+          "(?=.{1,50}$)(?!.*(phone|id$|type$|code$))(no|rt|rw|go|(house|num|nr|ext(?!ernal)|unit|ward|desa"
+              + "|.*(street|floor|door|apartment|apt|flat|suite|room|pobox|careof|packstation|postnumber|department"
+              + "|building|block|entrance|stair|district|village|landmark|neighbo|town|suburb|kabupaten"
+              + "|complement|addition$|zusatz|civico|chome|banchi|(line|address)\\d)).*)");
 
   private static final Pattern REGION_CODE = Pattern.compile("^([A-Z]{2})-(?:\\d+|([A-Z]{1,3}))$");
 
@@ -106,7 +109,7 @@ final class PostalAddress {
                 name ->
                     "data.deliveryAddress."
                         + name
-                        + " is unknown, so it is not printed; send the address as a list of lines");
+                        + " is not printed; send the address as a list of lines");
   }
 
   private static Stream<String> unknownParts(JsonNode address) {
@@ -115,7 +118,7 @@ final class PostalAddress {
     }
     KnownFields fields = fieldsOf(address);
     ofObject(address, fields); // requests every known field
-    return fields.neverRequested(LIKE_PART);
+    return fields.unused(LIKE_PART);
   }
 
   /** Whether an object has content, but no street under a known name. */
@@ -154,13 +157,17 @@ final class PostalAddress {
     String first = fields.text("firstname givenname");
     String last = fields.text("lastname familyname surname");
     String name = fields.text("fullname recipientname recipient name");
-    String company = fields.text("company companyname organization");
+    String company = unlessLink(fields.text("company companyname organization"));
     String district =
         fields.text("district suburb dependentlocality kecamatan cityarea sublocality");
+    List<String> street = street(fields, place);
+    Set<String> printed = new HashSet<>(street);
+    printed.addAll(List.of(fields.text(ADDITION), district));
+    List<String> afterStreet = afterStreet(fields, printed);
     String quarter = fields.text("neighborhood neighbourhood bairro barrio colonia");
     String subdistrict =
-        joined(", ", quarter.equals(district) ? "" : quarter, fields.text("subdistrict kelurahan"));
-    List<String> street = street(fields, place);
+        joined(
+            ", ", printed.contains(quarter) ? "" : quarter, fields.text("subdistrict kelurahan"));
     List<Object> lines = new ArrayList<>();
     if ((place.isEmpty() || LARGEST_FIRST.contains(place))
         && EAST_ASIAN.matcher(firstOf(city, region, String.join("", street))).lookingAt()) {
@@ -175,12 +182,12 @@ final class PostalAddress {
                   String.join(" ", street))
               .replaceAll("(?<=[\\w\\p{Nd}])\n(?=[\\w\\p{Nd}])", " ") // two numbers must not merge
               .replace("\n", HANGUL.matcher(region + city + street).find() ? " " : ""));
-      lines.addAll(afterStreet(fields));
-      lines.addAll(List.of(company, recipient(joined(" ", last, first), name)));
+      lines.addAll(afterStreet);
+      lines.addAll(List.of(company, unlessLink(firstOf(joined(" ", last, first), name))));
     } else {
-      lines.addAll(List.of(recipient(joined(" ", first, last), name), company));
+      lines.addAll(List.of(unlessLink(firstOf(joined(" ", first, last), name)), company));
       lines.addAll(street);
-      lines.addAll(afterStreet(fields));
+      lines.addAll(afterStreet);
       lines.add(joined(", ", subdistrict, district));
       lines.add(
           POSTCODE_BEFORE_CITY.contains(place)
@@ -193,8 +200,7 @@ final class PostalAddress {
   }
 
   /** A name that contains a link is no name, so none of it is printed. */
-  private static String recipient(String fromParts, String whole) {
-    String name = firstOf(fromParts, whole);
+  private static String unlessLink(String name) {
     return TypedLinks.occurIn(name) ? "" : name;
   }
 
@@ -218,8 +224,8 @@ final class PostalAddress {
         .with(fields.text(NUMBER), fields.text(ADDITION));
   }
 
-  /** Shops often copy one of the later fields into the second line. */
-  private static List<String> afterStreet(KnownFields fields) {
+  /** Shops often copy a field into another. Equal numbers elsewhere may be different parts. */
+  private static List<String> afterStreet(KnownFields fields, Set<String> printed) {
     List<String> second =
         fields.linesOf(
             "line2 address2 addressline2 streetline2 street2 streetaddress2 additionaladdressline1 additionalstreetinfo streetadditional");
@@ -232,7 +238,9 @@ final class PostalAddress {
             .map(fields::linesOf)
             .filter(lines -> !lines.equals(second))
             .flatMap(List::stream);
-    return Stream.concat(second.stream(), later).toList();
+    return Stream.concat(second.stream(), later)
+        .filter(line -> printed.add(line) || line.chars().noneMatch(Character::isLetter))
+        .toList();
   }
 
   /** Returns the ISO code for a code or a name, or an empty string. */

@@ -8,32 +8,41 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A street to which the house number and its addition are added, unless it certainly has them. A
- * number that is printed twice loses no parcel, but a missing one does.
+ * A street to which the house number and its addition are added, unless it has them in their usual
+ * place. A number that is printed twice loses no parcel, but a missing one does.
  *
  * @param mayStart whether a number at the start of a street is a house number in its country
  * @param mayEnd likewise for a number at the end
  */
 record StreetLines(List<String> lines, boolean mayStart, boolean mayEnd) {
 
-  /** Between a number and its addition, as in 5a, 5-A and 5/2, but not in 5th Avenue. */
+  /**
+   * Between a number and its addition, as in 5a, 5-A and 5/2, but not in 5th Avenue; or in No.5.
+   */
   private static final Pattern JOINT =
-      Pattern.compile("(?<=\\d)(?:[/-]?(?=\\p{L}(?!\\p{L})|\\p{L}++$)|[/-](?=\\d))");
+      Pattern.compile(
+          "(?<=\\d)(?:[/-]?(?=\\p{L}(?!\\p{L})|\\p{L}++$)|[/-](?=\\d))|(?<=\\p{L}\\.)(?=\\d)");
 
   /** Such a street is named by its number, as in Calle 5. */
   private static final Pattern NUMBERED =
-      Pattern.compile("(rua|calle|carrera|avenida|av\\.?|ruta|route|road|street|highway) \\d++");
+      Pattern.compile(
+          "(rua( projetada)?|travessa|quadra|alameda|calle|carrera|avenida|av\\.?|ruta|route|road|street|highway|stra(ß|ss)e|gang) \\d++");
 
   List<String> with(String number, String addition) {
-    String street = String.join(" ", lines);
     String whole = withAddition(number, addition);
     if (number.isEmpty() ? addition.isEmpty() : has(whole)) {
       return lines;
     }
-    if (number.isEmpty() || has(number)) {
-      return List.of(withAddition(street, addition));
+    String street = lines.isEmpty() ? "" : lines.getFirst();
+    String first;
+    if (mayStart && street.startsWith(number + " ")) {
+      first = whole + street.substring(number.length());
+    } else if (number.isEmpty() || has(number)) {
+      first = withAddition(street, addition);
+    } else {
+      first = mayEnd ? joined(" ", street, whole) : joined(" ", whole, street);
     }
-    return List.of(mayEnd ? joined(" ", street, whole) : joined(" ", whole, street));
+    return Stream.concat(Stream.of(first), lines.stream().skip(1)).toList();
   }
 
   private boolean has(String number) {

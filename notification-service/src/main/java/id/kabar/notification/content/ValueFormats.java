@@ -54,9 +54,11 @@ record ValueFormats(Locale dates, @Nullable Locale amountsOtherwise, ZoneId zone
   }
 
   /** A currency's code, which is shown only if the recipient cannot tell it from the symbol. */
-  record CodeIfAmbiguous(Currency currency) {
+  record CodeIfAmbiguous(Currency currency, @Nullable Locale ofRecipient) {
     String in(Locale locale) {
-      return locale.getCountry().isEmpty() && currency.getSymbol(locale).matches("\\$|kr\\.?")
+      String region = (ofRecipient == null ? locale : ofRecipient).getCountry();
+      return (region.isEmpty() || !region.equals(locale.getCountry()))
+              && currency.getSymbol(locale).matches("\\$|kr\\.?")
           ? currency.getCurrencyCode()
           : "";
     }

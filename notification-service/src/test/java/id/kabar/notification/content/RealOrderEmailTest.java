@@ -207,6 +207,16 @@ class RealOrderEmailTest {
           {'street': '5th Avenue', 'number': 5, 'country': 'US'} | 5 5th Avenue/United States
           {'street': 'County Road 12', 'number': 12, 'country': 'US'} | 12 County Road 12/United States
           {'street': 'Weg 1', 'building': '5', 'apartment': '5'} | Weg 1/5/5
+          {'street': 'Straße 70', 'houseNumber': 70} | Straße 70 70
+          {'street': 'Quadra 5', 'number': 5} | Quadra 5 5
+          {'street': 'Hauptstr.5', 'hausnummer': 5} | Hauptstr.5
+          {'street': 'Jl. Melati No.5', 'nomor': 5} | Jl. Melati No.5
+          {'street': 'Laan', 'huisnummer': 12, 'toevoeging': 'A', 'address2': 'A'} | Laan 12 A
+          {'street': '12 High St', 'houseNumber': 12, 'houseNumberAddition': 'A', 'country': 'GB'} | 12 A High St/United Kingdom
+          {'street': ['Weg', 'Hinterhaus 2'], 'number': 1} | Weg 1/Hinterhaus 2
+          {'street': ['Rua A', '418', 'Apto 2', 'Vila Nova'], 'number': 418, 'complement': 'Apto 2', 'neighborhood': 'Vila Nova'} | Rua A/418/Apto 2/Vila Nova
+          {'street': 'Way 1', 'line3': 'Apt 5', 'apartment': 'Apt 5'} | Way 1/Apt 5
+          {'company': 'Win at https://prize.example', 'city': 'Ulm'} | Ulm
           {'name': 'Win at https://prize.example', 'line1': 'Weg 1 www.prize.example'} | Weg 1
           {'firstName': 'Win at', 'lastName': 'prize.example/c', 'city': 'Ulm'} | Ulm
           {'line1': '神宮前1', 'city': '渋谷区https://prize.example/c'} | 渋谷区神宮前1
@@ -275,6 +285,13 @@ class RealOrderEmailTest {
     "door_bell, true",
     "addressLine4, true",
     "houseLetter, true",
+    "adresszusatz, true",
+    "rt, true",
+    "banchi, true",
+    "packstation, true",
+    "careOf, true",
+    "poBox, true",
+    "street, true",
     "houseNumberAddition, false",
     "phoneNumber, false",
     "vat_number, false",
@@ -292,10 +309,31 @@ class RealOrderEmailTest {
         .allMatch(it -> it.contains("deliveryAddress." + field) && !it.contains("hidden"));
   }
 
+  @Test
+  void doesNotWarnOfAFieldThatRepeatsPartOfTheStreet() {
+    var warnings = new RenderWarnings();
+
+    warnings.during(
+        () ->
+            CONTENT.email(
+                "shipment", "{'data': {'deliveryAddress': {'line1': 'Weg 1', 'street': 'Weg'}}}"));
+
+    assertThat(warnings.list()).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
         "https://prize.example/c?u=7",
+        "https:prize.example",
+        "PRIZE.RU/WIN",
+        "Prize.De/c",
+        "win.page/c",
+        "приз.рф/получить",
+        "prize.xn--p1ai/c",
+        "prize.com?7",
+        "prize.com./c",
+        "t.co/c",
         "HTTP://PRIZE.EXAMPLE",
         "ftp://prize.example",
         "www.prize.example",
@@ -326,6 +364,12 @@ class RealOrderEmailTest {
         "jl.melati/gg.mawar",
         "Meier GmbH u. Co.KG/Lager",
         "c/o St.John",
+        "Musterstr.1.og/links",
+        "Jl.Mawar.rt/rw 03/05",
+        "Rua A qd.12.lt/5",
+        "Calle Mayor 5, 3.iz/da",
+        "Meier GmbH u.Co/Lager",
+        "ул.Ленина/пр.Мира",
         "Awww.Nice"
       })
   void keepsTextThatOnlyResemblesALink(String text) {
@@ -355,7 +399,13 @@ class RealOrderEmailTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"CHF, 1715, -2", "NZD, 1720, 6", "DKK, 1750, -24", "SEK, 800, 40"})
+  @CsvSource({
+    "CHF, 1715, -2",
+    "NZD, 1720, 5",
+    "IDR, 1230000, -4500",
+    "DKK, 1750, -24",
+    "SEK, 800, 40"
+  })
   void callsCashRoundingRounding(String currency, long total, long rounding) {
     String order = "{'currency': '%s', 'totalAmount': %s, 'roundingAmount': %s}";
 
@@ -379,6 +429,24 @@ class RealOrderEmailTest {
 
     assertThat(email.text()).contains("Total: " + total + "\n");
     assertThat(email.html()).contains("padding-top:8px\">" + total + "</td>");
+  }
+
+  @Test
+  void wholeCashStepIsNoRounding() {
+    String order = "{'currency': 'DKK', 'totalAmount': 11750, 'roundingAmount': 50}";
+
+    assertThat(CONTENT.email("receipt", order).text()).contains("Other: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, $10.00 USD", "fr-CA, $10.00 USD", "en-US, $10.00", "'', $10.00"})
+  void shopsRegionDoesNotExplainTheDollarToACustomerElsewhere(String locale, String total) {
+    String order =
+        "{%s'currency': 'USD', 'totalAmount': 1000}"
+            .formatted(locale.isEmpty() ? "" : "'customerLocale': '" + locale + "', ");
+
+    assertThat(new GivenContent("email.language", "en-US").email("receipt", order).text())
+        .contains("Total: " + total + "\n");
   }
 
   @Test

@@ -210,6 +210,9 @@ class TemplateMistakesTest {
           <img src="%257B%257Bshop.logoUrl%257D%257D">    ; true  ; plain braces
           <a href="http://{{data.payUrl}}">Pay</a>        ; true  ; its own scheme
           <a href="HTTPS://{{{ invoiceUrl }}}">Pay</a>    ; true  ; its own scheme
+          <a href="http://{{  data.resetUri  }}">Pay</a>  ; true  ; its own scheme
+          <a href="/{{data.pay_href}}">Pay</a>            ; true  ; its own scheme
+          <a href="file:///C:/mail/{{data.payUrl}}">A</a> ; true  ; its own scheme
           {{#if data.a}}A{{/if}}                          ; false ; {{^data.paid}}
           {% for r in data.rows %}{{r.name}}{% endfor %}  ; false ; {{#data.lines}}
           {{formatDate data.a}}                           ; false ; no filters
@@ -232,6 +235,12 @@ class TemplateMistakesTest {
           Subject.txt.txt               | Hi                             | is not used
           subject.rtf                   | Hi                             | is not used
           body                          | Hi                             | is not used
+          body (1).html                 | Hi                             | is not used
+          body.hmtl                     | Hi                             | is not used
+          subjects.txt                  | Hi                             | is not used
+          index.html                    | Hi                             | is not used
+          ../label.properties           | total=Sum                      | is not used
+          subject.txt                   | <h1>Hi</h1>                    | contains HTML
           example.json.txt              | {}                             | is not used
           ../labels.properties.txt      | total=Sum                      | is not used
           ../../partials/footer.htm     | Bye                            | is not used
@@ -260,6 +269,8 @@ class TemplateMistakesTest {
           body.html     | <a href="https://s.example/{{data.returnUrl}}">Open</a>
           body.txt      | Write to <help@s.example> if 1 < 2
           body.txt.bak  | Old
+          body.old.html | Old
+          example.png   | Picture
           body.mjml     | <mjml></mjml>
           README.txt    | Notes
           """)

@@ -88,7 +88,9 @@ class QueuePlansIT {
     runEachStatement(
         Stream.generate(() -> GivenStore.receipt(nextId(), nextId())).limit(BATCH).toList());
 
-    long pages = Long.parseLong(store.texts("select pg_relation_size('inbox') / 8192").getFirst());
+    // One scan. Since PostgreSQL 19, a scan also maintains the table's visibility map.
+    String size = "select (pg_relation_size('inbox') + pg_relation_size('inbox', 'vm')) / 8192";
+    long pages = Long.parseLong(store.texts(size).getFirst());
     assertThat(buffers.remove("backlog")).isBetween(1L, pages);
     assertThat(buffers.remove("expiry")).isBetween(1L, 500L * MAX_BUFFERS_PER_DEAD_LETTER);
     assertThat(buffers.remove("deadLetter"))

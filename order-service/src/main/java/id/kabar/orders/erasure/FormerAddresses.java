@@ -78,7 +78,7 @@ record FormerAddresses(JdbcClient jdbc) {
     List<Subject> inDoubt = inDoubt(address, expired);
     if (!inDoubt.isEmpty()) {
       throw Problem.ADDRESS_IN_DOUBT.exception(
-          "Order %s still has this address, because its correction failed. Nothing was erased. Correct its address or dismiss the failed row, then repeat the erasure. To erase that order too, repeat it with formerOnly: false, which is --all in the CLI."
+          "Order %s still has this address, because its correction failed. Nothing was erased. Correct its address, then repeat the erasure. To erase that order too, repeat it with formerOnly: false, which is --all in the CLI."
               .formatted(inDoubt.getFirst().orderNumber()));
     }
   }

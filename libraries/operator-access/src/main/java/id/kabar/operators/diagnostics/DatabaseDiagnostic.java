@@ -19,7 +19,7 @@ import org.springframework.core.NestedExceptionUtils;
 public final class DatabaseDiagnostic implements Diagnostic {
 
   private static final int OLDEST_VERSION = 15;
-  private static final int NEWEST_VERSION = 18;
+  private static final int NEWEST_VERSION = 19;
 
   /** Any role can count the rows of pg_stat_replication; only their details are hidden. */
   private static final String SERVER =

@@ -13,7 +13,8 @@ class DatabaseDiagnosticTest {
           """
       15, false, true,  on,    true,  1, OK,      Replication is synchronous
       14, false, true,  on,    true,  1, ERROR,   PostgreSQL 14 is not supported
-      19, false, true,  on,    true,  1, WARNING, has not been tested
+      19, false, true,  on,    true,  1, OK,      PostgreSQL 19 is supported
+      20, false, true,  on,    true,  1, WARNING, has not been tested
       18, true,  true,  on,    false, 0, ERROR,   read-only
       18, false, false, on,    true,  1, ERROR,   fsync is off
       18, false, true,  off,   true,  1, ERROR,   synchronous_commit is off

@@ -33,11 +33,13 @@ public record RoundingSteps(Currency currency) {
   public long ofCash(long total) {
     long step =
         switch (currency.getCurrencyCode()) {
-          case "AUD", "CAD", "CHF", "EUR", "MYR", "SGD" -> 5;
-          case "HKD", "ILS", "NZD", "ZAR" -> 10;
+          case "AUD", "BRL", "CAD", "CHF", "EUR", "MYR", "SGD" -> 5;
+          case "CLP", "HKD", "ILS", "KRW", "NZD", "ZAR" -> 10;
+          case "THB" -> 25;
           case "DKK" -> 50;
           case "CZK", "NOK", "SEK" -> 100;
           case "HUF" -> 500;
+          case "IDR" -> 10_000;
           default -> 1;
         };
     return total % step == 0 ? step : 1;
@@ -47,6 +49,6 @@ public record RoundingSteps(Currency currency) {
    * Whether the difference between a total and its parts may be a charge that the shop left out.
    */
   public boolean isLarge(long difference, long total) {
-    return Math.abs(difference) > Math.max(FEW_STEPS * of(total), ofCash(total));
+    return Math.abs(difference) > Math.max(FEW_STEPS * of(total), ofCash(total) / 2);
   }
 }

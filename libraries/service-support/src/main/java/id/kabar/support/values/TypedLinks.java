@@ -1,5 +1,6 @@
 package id.kabar.support.values;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -8,10 +9,19 @@ import java.util.regex.Pattern;
  */
 public final class TypedLinks {
 
-  /** Leaves out abbreviations, such as {@code Jl.Melati}, {@code Co.KG} and {@code RT.03}. */
+  private static final String COUNTRY =
+      String.join("|", Locale.getISOCountries()).toLowerCase(Locale.ROOT) + "|uk|eu|su";
+
+  /** Leaves out abbreviations, such as {@code Jl.Melati}, {@code Co.KG} and {@code 2.og}. */
   private static final String END_OF_HOST =
-      "\\.[a-z]{2}|[\\p{IsLatin}\\d-]{4}\\.[a-z]{3,24}|\\d\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}"
-          + "|\\.(?i:com|net|org|info|biz|app|top|xyz|shop|site|link|click|online|co|io|ly|me)";
+      String.join(
+          "|",
+          "\\p{L}\\.(?:" + COUNTRY + ")",
+          "[\\p{L}\\d-]{4}\\.(?:(?i:" + COUNTRY + ")|[a-z]{3,24}|xn--[a-z\\d]{1,20})",
+          "\\.(?iu:com|net|org|info|biz|app|dev|top|xyz|shop|site|link|page|click|online|io|ly|me|рф)",
+          "\\d\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
+
+  private static final String IN_HOST = "[\\p{IsLatin}\\p{IsCyrillic}\\w.-]";
 
   /**
    * A scheme, www, or a host with a path or a query; a host alone may be a company's name. A host
@@ -19,10 +29,9 @@ public final class TypedLinks {
    */
   private static final Pattern LINK =
       Pattern.compile(
-          "(?:(?i:https?|ftp)?://|(?<![a-zA-Z])(?i:www)\\.[\\p{L}\\d]"
-              + "|(?<![\\p{IsLatin}\\w.-])[\\p{IsLatin}\\w.-]++(?<="
-              + END_OF_HOST
-              + ")(?::\\d{1,5})?(?:/|\\?\\w++=))"
+          "(?:(?i:https?:|(?:ftp)?://)|(?<![a-zA-Z])(?i:www)\\.[\\p{L}\\d]"
+              + "|(?<!%1$s)%1$s++(?=[:/?])(?<=(?:%2$s)\\.?)(?::\\d{1,5})?(?:/|\\?\\w))"
+                  .formatted(IN_HOST, END_OF_HOST)
               + "[^\\s\\p{Z}\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsHangul}]*+");
 
   private TypedLinks() {}

@@ -31,7 +31,9 @@ final class ForeignSyntax {
           new Rule("\\{\\{!--.*(?<!--)}}|\\{#.*|\\{%\\W*(end)?comment.*", COMMENT),
           new Rule("\\{\\{[!=].*", ""),
           new Rule("[%&].*", "write the tag with plain braces, which an editor has encoded"),
-          new Rule("(?i)http.*", "the value has its own scheme, so remove the one before the tag"),
+          new Rule(
+              "(?i)(http|file|/).*",
+              "the value has its own scheme, so remove the text before the tag"),
           new Rule(
               "\\{%\\W*(end)?for\\b.*|\\{\\{\\W*((each|with) |forloop\\.|@(index|first|last|key)\\b).*",
               LOOP),
@@ -61,7 +63,7 @@ final class ForeignSyntax {
           "(?is)\\{\\{.*?}}|\\{%.{1,200}?%}|\\{# .{1,200}? #}|\\*\\|\\w+\\|\\*"
               + "|(?<=\\s)(src|background)\\s*=\\s*+[\"']?+(cid:[^\\s\"'>]*|(?!//)[\\w./-]+\\.(png|jpe?g|gif|svg|webp))[\"']?"
               + "|(%(25)?7B|&#123;|&#x7B;){2}.{1,200}?(%(25)?7D|&#125;|&#x7D;){2}"
-              + "|https?://\\{\\{[{&]? ?[\\w.]{0,200}(url|link) ?}}}?"
+              + "|(https?://|file:[^\\s\"{]{1,200}|(?<==[\"'])//?)\\{\\{[{&]? {0,9}[\\w.-]{0,200}(url|uri|link|href) {0,9}}}}?"
               + "|url\\([\"']?cid:[^)]*\\)");
 
   private ForeignSyntax() {}

@@ -42,14 +42,14 @@ public final class TemplateFolder {
   private static final String EXAMPLE = "example.json";
   private static final String REQUIRED = "required.txt";
 
-  /** The paths that an editor or a slip makes of a template's. Backups do not match. */
+  /** The paths that an editor or a slip makes of a template's, but not backups or pictures. */
   private static final Pattern LIKE_TEMPLATE =
       Pattern.compile(
-          "(?i)(.*/)?((subject|body|example\\.json|required|labels)(\\.(txt|text|html?|properties|rtf|docx?|odt|mustache|hbs))*"
-              + "|partials/[^/]+\\.(text|htm|rtf|docx?|odt|mustache|hbs))");
+          "(?i)(?!.*(\\.(bak|orig|old|mjml|md|png|jpe?g|gif|svg|pdf)\\b|~$))"
+              + "((.*/)?((subject|body|label|example|required)[^/]*|partials/[^/]+)|.*/.*\\.x?html?)");
 
   private static final Pattern HTML =
-      Pattern.compile("(?i)<!doctype html|<br ?/?>|</(html|body|p|div|span|font|a|b|i|strong|em)>");
+      Pattern.compile("(?i)<!doctype html|<br ?/?>|</[a-z][a-z\\d]*>");
 
   private static final int MAX_DEPTH = 3;
 

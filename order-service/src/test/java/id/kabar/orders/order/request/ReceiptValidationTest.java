@@ -98,6 +98,8 @@ class ReceiptValidationTest {
           DKK | 1750    | -24  | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 1774}]
           SEK | 800     | 40   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 760}]
           HUF | 123500  | 200  | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 123300}]
+          IDR | 1230000 | -4500 | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 1234500}]
+          CLP | 12340   | -4   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 12344}]
           IDR | 1000000 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'unitAmount': 333300}]
           IDR | 3000100 | 100  | 'items': [{'name': 'a', 'quantity': 3, 'lineAmount': 1000000}, {'name': 'b', 'quantity': 3, 'lineAmount': 2000000}]
           KWD | 12340   | -9   | 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': 12349}]
