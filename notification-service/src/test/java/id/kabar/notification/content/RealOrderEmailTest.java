@@ -445,7 +445,7 @@ class RealOrderEmailTest {
         "{%s'currency': 'USD', 'totalAmount': 1000}"
             .formatted(locale.isEmpty() ? "" : "'customerLocale': '" + locale + "', ");
 
-    assertThat(new GivenContent("email.language", "en-US").email("receipt", order).text())
+    assertThat(new GivenContent("language", "en-US").email("receipt", order).text())
         .contains("Total: " + total + "\n");
   }
 
