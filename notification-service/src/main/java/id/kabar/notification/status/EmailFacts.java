@@ -135,9 +135,22 @@ public record EmailFacts(
         .anyMatch(each -> each.eventId().equals(id()) && action.isOfReport(each.id()));
   }
 
+  /** Whether this is the event's own address, and has marked an email of the event as spam. */
+  public boolean hasComplaintAt(@Nullable String address) {
+    return event != null
+        && event.recipient().equals(address)
+        && records.emailsAbout(event).stream()
+            .filter(each -> !records.isRedirected(each) && !wasCorrectedAfter(each.receivedAt()))
+            .anyMatch(each -> hasReport(each.eventId(), "COMPLAINED"));
+  }
+
   private boolean hasReport(String kind) {
+    return hasReport(id(), kind);
+  }
+
+  private boolean hasReport(@Nullable UUID email, String kind) {
     return records.reports().stream()
-        .anyMatch(each -> each.eventId().equals(id()) && each.kind().equals(kind));
+        .anyMatch(each -> each.eventId().equals(email) && each.kind().equals(kind));
   }
 
   /** Who confirmed that it arrived. */

@@ -145,6 +145,7 @@ public final class RedeliveryPolicy {
       return Obstacle.ALREADY_SENT_AGAIN;
     }
     if (situation == Situation.COMPLAINED
+        || email.hasComplaintAt(to)
         || (situation == Situation.DISCARDED && email.mayHaveArrived())) {
       return Obstacle.UNWANTED;
     }

@@ -6,11 +6,9 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The progress of a paced replay.
@@ -53,13 +51,8 @@ public record ReplayJob(
     int refused = row.getInt("refused");
     int waiting = row.getInt("in_inbox") + row.getInt("cancelled");
     OffsetDateTime ended = row.getObject("ended_at", OffsetDateTime.class);
+    String today = row.getString("today");
     JsonMapper json = JsonMapper.shared();
-    var today = (ObjectNode) json.readTree(Objects.toString(row.getString("today"), "{}"));
-    int erased = row.getInt("erased");
-    if (erased > 0) {
-      today.put("RESOLVED", today.path("RESOLVED").asInt(0) - erased);
-      today.put("DISCARDED", today.path("DISCARDED").asInt(0) + erased);
-    }
     return new ReplayJob(
         row.getLong("id"),
         row.getString("kind"),
@@ -77,7 +70,7 @@ public record ReplayJob(
         row.getObject("created_at", OffsetDateTime.class).toInstant(),
         running || ended == null ? null : ended.toInstant(),
         row.getString("ended_by"),
-        today,
+        json.readTree(today == null ? "{}" : today),
         json.readTree(row.getString("refusals"))
             .valueStream()
             .map(each -> new Refused(each.get(0).asLong(), Refusal.valueOf(each.get(1).asString())))

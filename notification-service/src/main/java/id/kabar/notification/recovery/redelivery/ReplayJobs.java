@@ -18,12 +18,10 @@ public class ReplayJobs {
   private static final String CREATE = SqlFile.read(ReplayJobs.class, "create-replay-job.sql");
   private static final String CANCEL = SqlFile.read(ReplayJobs.class, "cancel-replay-job.sql");
 
-  private static final String PROGRESS = SqlFile.read(ReplayJobs.class, "replay-jobs.sql");
-  private static final String FIND = PROGRESS + " where id = :job";
+  private static final String FIND = "select * from replay_job_progress where id = :job";
 
   private static final String LIST =
-      PROGRESS
-          + " where cast(:before as bigint) is null or id < :before order by id desc limit :limit";
+      "select * from replay_job_progress where cast(:before as bigint) is null or id < :before order by id desc limit :limit";
 
   private final JdbcClient jdbc;
   private final SendingState sending;

@@ -363,6 +363,23 @@ class SupportActionsIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void resendIsNotSentToACustomerWhoMarkedTheOriginalAsSpam() {
+    sendAgain(sentReceipt(), UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
+    UUID redirected = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
+    String complaint =
+        """
+        {"type":"email.complained","created_at":"%s","data":{"email_id":"%s"}}"""
+            .formatted(Instant.now(), messageOf(receipt));
+
+    assertThat(report("spam" + receipt, Instant.now(), complaint, "a2FiYXI=")).isEqualTo(204);
+
+    assertThat(advice(redirected).required("actions").toString())
+        .doesNotContain("SEND_TO_CUSTOMER");
+    assertThat(sendAgain(redirected, UUID.randomUUID(), ",\"toCustomer\":true").expect(409).text())
+        .contains("cannot-send-again");
+  }
+
+  @Test
   void oneOffAddressIsNotCalledACorrection() {
     bounce(sentReceipt(), NO_SUCH_USER);
 
