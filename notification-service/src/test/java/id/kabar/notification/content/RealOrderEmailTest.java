@@ -209,6 +209,11 @@ class RealOrderEmailTest {
           {'street': 'Weg 1', 'building': '5', 'apartment': '5'} | Weg 1/5/5
           {'street': 'Straße 70', 'houseNumber': 70} | Straße 70 70
           {'street': 'Quadra 5', 'number': 5} | Quadra 5 5
+          {'street': 'Str.70', 'number': 70} | Str.70 70
+          {'street': '12 de Octubre', 'number': 12} | 12 de Octubre 12
+          {'street': ['c/o Meier', 'Hauptstraße'], 'houseNumber': 5} | c/o Meier/Hauptstraße 5
+          {'street': ['Rua A', '418'], 'number': 418, 'addition': 'B'} | Rua A/418 B
+          {'street': 'Laan', 'number': 1, 'addition': 'A', 'building': 'A'} | Laan 1 A/A
           {'street': 'Hauptstr.5', 'hausnummer': 5} | Hauptstr.5
           {'street': 'Jl. Melati No.5', 'nomor': 5} | Jl. Melati No.5
           {'street': 'Laan', 'huisnummer': 12, 'toevoeging': 'A', 'address2': 'A'} | Laan 12 A
@@ -309,16 +314,19 @@ class RealOrderEmailTest {
         .allMatch(it -> it.contains("deliveryAddress." + field) && !it.contains("hidden"));
   }
 
-  @Test
-  void doesNotWarnOfAFieldThatRepeatsPartOfTheStreet() {
+  @ParameterizedTest
+  @CsvSource({"line1, Weg 1, street, Weg, 0", "apartment, 12, unit, 2, 1"})
+  void warnsOfASynonymUnlessItRepeatsThePrintedField(
+      String printed, String text, String synonym, String other, int count) {
     var warnings = new RenderWarnings();
 
-    warnings.during(
-        () ->
-            CONTENT.email(
-                "shipment", "{'data': {'deliveryAddress': {'line1': 'Weg 1', 'street': 'Weg'}}}"));
+    String order =
+        "{'data': {'deliveryAddress': {'%s': '%s', '%s': '%s', 'address': 'Weg'}}}"
+            .formatted(printed, text, synonym, other);
 
-    assertThat(warnings.list()).isEmpty();
+    warnings.during(() -> CONTENT.email("shipment", order));
+
+    assertThat(warnings.list()).hasSize(count);
   }
 
   @ParameterizedTest
@@ -334,6 +342,8 @@ class RealOrderEmailTest {
         "prize.com?7",
         "prize.com./c",
         "t.co/c",
+        "163.cn/c",
+        "prize.no/c",
         "HTTP://PRIZE.EXAMPLE",
         "ftp://prize.example",
         "www.prize.example",
@@ -367,6 +377,11 @@ class RealOrderEmailTest {
         "Musterstr.1.og/links",
         "Jl.Mawar.rt/rw 03/05",
         "Rua A qd.12.lt/5",
+        "Flat.No/5",
+        "H.no/12-3-45",
+        "Hauptstr. 5/2.Top/14",
+        "Siemens.AG/Werk 2",
+        "Jl.Melati.Gg/Lorong 3",
         "Calle Mayor 5, 3.iz/da",
         "Meier GmbH u.Co/Lager",
         "ул.Ленина/пр.Мира",

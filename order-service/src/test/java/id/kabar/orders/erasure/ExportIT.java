@@ -63,7 +63,7 @@ class ExportIT {
     pay("#", "budi#", "'customerName': 'Ani Wijaya'");
     email(
         "#",
-        "'orderNumber': '#', 'message': {'subject': 'For Budi#@example.com.', 'text': 'Sent to\\nbudi#@example.com, see ?to=budi#%40example.com or ask ani#@example.com'}");
+        "'orderNumber': '#', 'message': {'subject': 'For Budi#@example.com.', 'html': 'ani#@example.comとbudi#@example.com <img src=https://s.example/logo@2x.png>', 'text': 'Sent to\\nbudi#@example.com, see ?to=budi#%40example.com or ask ani#@example.com'}");
     report("/corrections", "'orderNumber': '#', 'customerEmail': 'ani#@example.com'");
     String erasure = text("{'address': 'budi#@example.com', 'formerOnly': true}");
     assertThat(shop.post("/erasures", erasure, Shop.operator()).text("kept")).isEqualTo("1");
@@ -72,6 +72,7 @@ class ExportIT {
 
     assertThat(email.required("to").asString()).isEqualTo(text("ani#@example.com"));
     assertThat(email.required("subject").asString()).isEqualTo("For (another address).");
+    assertThat(email.required("html").asString()).doesNotContain("budi").contains("s.example/");
     assertThat(email.required("text").asString())
         .isEqualTo(
             text("Sent to\n(another address), see (another address) or ask ani#@example.com"));

@@ -366,17 +366,24 @@ class SupportActionsIT extends ServiceWithWebhooks {
   void resendIsNotSentToACustomerWhoMarkedTheOriginalAsSpam() {
     sendAgain(sentReceipt(), UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
     UUID redirected = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
-    String complaint =
-        """
-        {"type":"email.complained","created_at":"%s","data":{"email_id":"%s"}}"""
-            .formatted(Instant.now(), messageOf(receipt));
 
-    assertThat(report("spam" + receipt, Instant.now(), complaint, "a2FiYXI=")).isEqualTo(204);
+    complainAbout(receipt);
 
     assertThat(advice(redirected).required("actions").toString())
         .doesNotContain("SEND_TO_CUSTOMER");
     assertThat(sendAgain(redirected, UUID.randomUUID(), ",\"toCustomer\":true").expect(409).text())
         .contains("cannot-send-again");
+  }
+
+  @Test
+  void complaintFromAFormerAddressDoesNotKeepTheEmailFromTheCustomer() {
+    sendAgain(sentReceipt(), UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
+    UUID redirected = bounce(awaited(replacementOf(receipt)), NO_SUCH_USER);
+    complainAbout(receipt);
+
+    ORDERS.showsCorrection(order, RIGHT);
+
+    assertThat(advice(redirected).required("actions").toString()).contains("SEND_TO_CUSTOMER");
   }
 
   @Test
@@ -788,6 +795,14 @@ class SupportActionsIT extends ServiceWithWebhooks {
             .formatted(Instant.now(), messageOf(email), reply);
     assertThat(report("bounce" + email, Instant.now(), body, "a2FiYXI=")).isEqualTo(204);
     return email;
+  }
+
+  private void complainAbout(UUID email) {
+    String body =
+        """
+        {"type":"email.complained","created_at":"%s","data":{"email_id":"%s"}}"""
+            .formatted(Instant.now(), messageOf(email));
+    assertThat(report("complaint" + email, Instant.now(), body, "a2FiYXI=")).isEqualTo(204);
   }
 
   private ServiceClient support() {
