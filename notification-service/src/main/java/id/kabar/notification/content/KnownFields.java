@@ -1,12 +1,14 @@
 package id.kabar.notification.content;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -18,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 final class KnownFields {
 
   private static final Pattern SEPARATORS = Pattern.compile("[_ -]");
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("[ ,]+");
 
   private final Map<String, JsonNode> fields = new HashMap<>();
 
@@ -47,11 +50,15 @@ final class KnownFields {
   List<String> linesOf(String names) {
     List<String> keys = List.of(names.split(" ", -1));
     List<String> chosen = keys.stream().flatMap(this::linesIfGiven).findFirst().orElse(List.of());
-    String text = String.join(" ", chosen);
+    Set<String> words = words(chosen.stream());
     keys.stream()
-        .filter(key -> linesIfGiven(key).flatMap(List::stream).allMatch(text::contains))
+        .filter(key -> words.containsAll(words(linesIfGiven(key).flatMap(List::stream))))
         .forEach(unused::remove);
     return chosen;
+  }
+
+  private static Set<String> words(Stream<String> lines) {
+    return lines.flatMap(BETWEEN_WORDS::splitAsStream).collect(toSet());
   }
 
   private Stream<List<String>> linesIfGiven(String key) {

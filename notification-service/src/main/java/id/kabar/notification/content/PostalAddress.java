@@ -1,6 +1,7 @@
 package id.kabar.notification.content;
 
 import static id.kabar.notification.content.KnownFields.joined;
+import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import id.kabar.support.values.TypedLinks;
@@ -54,7 +55,7 @@ final class PostalAddress {
       Pattern.compile(
           "(?=.{1,50}$)(?!.*(phone|id$|type$|code$))(no|rt|rw|go|(house|num|nr|ext(?!ernal)|unit|ward|desa"
               + "|.*(street|floor|door|apartment|apt|flat|suite|room|pobox|careof|packstation|postnumber|department"
-              + "|building|block|entrance|stair|district|village|landmark|neighbo|town|suburb|kabupaten"
+              + "|building|block|entrance|stair|district|village|landmark|neighbo|town|suburb|sublocality|lines$|kabupaten"
               + "|complement|addition$|zusatz|civico|chome|banchi|(line|address)\\d)).*)");
 
   private static final Pattern REGION_CODE = Pattern.compile("^([A-Z]{2})-(?:\\d+|([A-Z]{1,3}))$");
@@ -162,7 +163,7 @@ final class PostalAddress {
         fields.text("district suburb dependentlocality kecamatan cityarea sublocality");
     List<String> street = street(fields, place);
     Set<String> printed = new HashSet<>(street);
-    printed.addAll(List.of(fields.text(ADDITION), district));
+    printed.add(district);
     List<String> afterStreet = afterStreet(fields, printed);
     String quarter = fields.text("neighborhood neighbourhood bairro barrio colonia");
     String subdistrict =
@@ -238,7 +239,7 @@ final class PostalAddress {
             .map(fields::linesOf)
             .filter(lines -> !lines.equals(second))
             .flatMap(List::stream);
-    return Stream.concat(second.stream(), later)
+    return Stream.concat(second.stream().filter(not(fields.text(ADDITION)::equals)), later)
         .filter(line -> printed.add(line) || line.chars().noneMatch(Character::isLetter))
         .toList();
   }

@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static id.kabar.notification.content.KnownFields.joined;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -23,26 +24,28 @@ record StreetLines(List<String> lines, boolean mayStart, boolean mayEnd) {
       Pattern.compile(
           "(?<=\\d)(?:[/-]?(?=\\p{L}(?!\\p{L})|\\p{L}++$)|[/-](?=\\d))|(?<=\\p{L}\\.)(?=\\d)");
 
-  /** Such a street is named by its number, as in Calle 5. */
+  /** Such a street is named by its number, as in Calle 5 and 12 de Octubre. */
   private static final Pattern NUMBERED =
       Pattern.compile(
-          "(rua( projetada)?|travessa|quadra|alameda|calle|carrera|avenida|av\\.?|ruta|route|road|street|highway|stra(ß|ss)e|gang) \\d++");
+          "(rua( projetada)?|travessa|quadra|alameda|calle|carrera|avenida|av\\.?|ruta|route|road|street|highway|stra(ß|ss)e|str\\.|gang) \\d++|\\d++ d[eio] .*");
 
   List<String> with(String number, String addition) {
     String whole = withAddition(number, addition);
     if (number.isEmpty() ? addition.isEmpty() : has(whole)) {
       return lines;
     }
-    String street = lines.isEmpty() ? "" : lines.getFirst();
-    String first;
-    if (mayStart && street.startsWith(number + " ")) {
-      first = whole + street.substring(number.length());
-    } else if (number.isEmpty() || has(number)) {
-      first = withAddition(street, addition);
+    List<String> result = new ArrayList<>(lines.isEmpty() ? List.of("") : lines);
+    int afterCareOf = lines.size() > 1 && comparable(lines.getFirst()).startsWith("c/o") ? 1 : 0;
+    int index = Math.max(lines.indexOf(number), afterCareOf);
+    String street = result.get(index);
+    if (!number.isEmpty() && !has(number)) {
+      result.set(index, mayEnd ? joined(" ", street, whole) : joined(" ", whole, street));
+    } else if (mayStart && street.startsWith(number + " ")) {
+      result.set(index, whole + street.substring(number.length()));
     } else {
-      first = mayEnd ? joined(" ", street, whole) : joined(" ", whole, street);
+      result.set(index, withAddition(street, addition));
     }
-    return Stream.concat(Stream.of(first), lines.stream().skip(1)).toList();
+    return result;
   }
 
   private boolean has(String number) {
@@ -50,9 +53,9 @@ record StreetLines(List<String> lines, boolean mayStart, boolean mayEnd) {
     List<String> parts =
         Stream.of(String.join(",", lines).split(",", -1)).map(StreetLines::comparable).toList();
     String first = parts.getFirst();
-    return parts.contains(wanted)
-        || (mayStart && first.startsWith(wanted + " "))
-        || (mayEnd && first.endsWith(" " + wanted) && !NUMBERED.matcher(first).matches());
+    boolean inPlace =
+        (mayStart && first.startsWith(wanted + " ")) || (mayEnd && first.endsWith(" " + wanted));
+    return parts.contains(wanted) || (inPlace && !NUMBERED.matcher(first).matches());
   }
 
   private static String withAddition(String text, String addition) {

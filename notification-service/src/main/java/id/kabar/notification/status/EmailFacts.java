@@ -123,11 +123,11 @@ public record EmailFacts(
   }
 
   boolean hasComplaint() {
-    return hasReport("COMPLAINED");
+    return hasReport(id(), "COMPLAINED");
   }
 
   public boolean wasDelayed() {
-    return hasReport("DELAYED");
+    return hasReport(id(), "DELAYED");
   }
 
   public boolean hasBounceMessage(MailboxAction action) {
@@ -138,14 +138,11 @@ public record EmailFacts(
   /** Whether this is the event's own address, and has marked an email of the event as spam. */
   public boolean hasComplaintAt(@Nullable String address) {
     return event != null
-        && event.recipient().equals(address)
+        && event.recipient().equalsIgnoreCase(address)
         && records.emailsAbout(event).stream()
-            .filter(each -> !records.isRedirected(each) && !wasCorrectedAfter(each.receivedAt()))
+            .filter(each -> !records.isRedirected(each))
+            .filter(each -> !hasCorrectionBetween(each.receivedAt(), Instant.MAX))
             .anyMatch(each -> hasReport(each.eventId(), "COMPLAINED"));
-  }
-
-  private boolean hasReport(String kind) {
-    return hasReport(id(), kind);
   }
 
   private boolean hasReport(@Nullable UUID email, String kind) {
@@ -287,8 +284,11 @@ public record EmailFacts(
   }
 
   private boolean wasCorrectedBetween(Instant start, Instant end) {
-    return isForCustomer()
-        && activity.corrections().stream()
+    return isForCustomer() && hasCorrectionBetween(start, end);
+  }
+
+  private boolean hasCorrectionBetween(Instant start, Instant end) {
+    return activity.corrections().stream()
             .map(OrderActivity.Correction::correctedAt)
             .anyMatch(at -> at.isAfter(start) && at.isBefore(end));
   }

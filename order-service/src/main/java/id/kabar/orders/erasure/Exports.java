@@ -39,7 +39,7 @@ class Exports {
   /** For the text of a JSON value. An escape is a match too, so that no address starts in one. */
   private static final Pattern ADDRESS_OR_ESCAPE =
       Pattern.compile(
-          "([^\\s\"\\\\<>()\\[\\],;:@]{1,64}?(?:@|%40)[\\p{L}\\p{M}\\p{N}.-]{1,253}\\.[\\p{L}\\p{M}\\p{N}-]+)"
+          "([^\\s\"\\\\<>()\\[\\],;:@/]{1,64}?(?:@|%40)[\\p{L}\\p{M}\\p{N}.-]{1,253}\\.[\\p{L}\\p{M}\\p{N}-]+)"
               + "|\\\\(?:u\\p{XDigit}{4}|.)");
 
   private static final int MAX_ROWS = 1000;
@@ -154,7 +154,7 @@ class Exports {
       Pattern own = Pattern.compile(new StoredAddress(customer.spellings()).pattern());
       return ADDRESS_OR_ESCAPE
           .matcher(entry)
-          .replaceAll(it -> it.group(1) == null || own.matcher(it.group()).find() ? "$0" : HIDDEN);
+          .replaceAll(it -> it.group(1) == null || own.matcher(it.group()).matches() ? "$0" : HIDDEN);
     }
     List<String> others =
         addresses.stream()

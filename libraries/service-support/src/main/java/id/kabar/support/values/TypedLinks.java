@@ -10,16 +10,19 @@ import java.util.regex.Pattern;
 public final class TypedLinks {
 
   private static final String COUNTRY =
-      String.join("|", Locale.getISOCountries()).toLowerCase(Locale.ROOT) + "|uk|eu|su";
+      String.join("|", Locale.getISOCountries()).toLowerCase(Locale.ROOT) + "|uk|eu|su|ac";
 
   /** Leaves out abbreviations, such as {@code Jl.Melati}, {@code Co.KG} and {@code 2.og}. */
   private static final String END_OF_HOST =
       String.join(
           "|",
-          "\\p{L}\\.(?:" + COUNTRY + ")",
-          "[\\p{L}\\d-]{4}\\.(?:(?i:" + COUNTRY + ")|[a-z]{3,24}|xn--[a-z\\d]{1,20})",
-          "\\.(?iu:com|net|org|info|biz|app|dev|top|xyz|shop|site|link|page|click|online|io|ly|me|рф)",
+          "(?:\\p{L}|[\\p{L}\\d]\\d)\\.(?:" + COUNTRY + ")",
+          "[\\p{L}\\d-]{4}\\.(?:[a-z]{3,24}|xn--[a-z\\d]{1,20})",
+          "\\.(?iu:com|net|org|info|biz|app|dev|top|xyz|shop|site|link|page|click|online|io|ly|me|cc|cn|de|ru|tk|uk|рф)",
           "\\d\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
+
+  /** After a host's end: a number of a house, lot or flat, as in {@code H.no/12}. */
+  private static final String NUMBER = "(?<=\\.(?i:no|nr|lt|top))/\\d";
 
   private static final String IN_HOST = "[\\p{IsLatin}\\p{IsCyrillic}\\w.-]";
 
@@ -30,8 +33,8 @@ public final class TypedLinks {
   private static final Pattern LINK =
       Pattern.compile(
           "(?:(?i:https?:|(?:ftp)?://)|(?<![a-zA-Z])(?i:www)\\.[\\p{L}\\d]"
-              + "|(?<!%1$s)%1$s++(?=[:/?])(?<=(?:%2$s)\\.?)(?::\\d{1,5})?(?:/|\\?\\w))"
-                  .formatted(IN_HOST, END_OF_HOST)
+              + "|(?<!%1$s)%1$s++(?=[:/?])(?<=(?:%2$s)\\.?)(?!%3$s)(?::\\d{1,5})?(?:/|\\?\\w))"
+                  .formatted(IN_HOST, END_OF_HOST, NUMBER)
               + "[^\\s\\p{Z}\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsHangul}]*+");
 
   private TypedLinks() {}
