@@ -38,7 +38,7 @@ class TableOwnershipTest {
           update processed_event;                    inbox operations/erasure recovery/redelivery restore
           update dead_letter;                        deadletter operations/erasure operations/maintenance
           delete from (processed_event|dead_letter); operations/maintenance
-          (update|delete from) dead_letter_audit;    operations/erasure operations/maintenance
+          (update|delete from) dead_letter_audit;    operations/erasure
           (insert into|update) incident;             operations/alerts
           operator_session;                          web
           """)

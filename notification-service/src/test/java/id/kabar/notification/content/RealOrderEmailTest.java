@@ -314,6 +314,16 @@ class RealOrderEmailTest {
         .allMatch(it -> it.contains("deliveryAddress." + field) && !it.contains("hidden"));
   }
 
+  @Test
+  void warningNamesEveryPartThatIsNotPrinted() {
+    String order = "{'data': {'deliveryAddress': {'line1': 'Weg 1', 'floor': 2, 'block': 'B'}}}";
+    var warnings = new RenderWarnings();
+
+    warnings.during(() -> CONTENT.email("shipment", order));
+
+    assertThat(warnings.list().toString()).contains("floor", "block");
+  }
+
   @ParameterizedTest
   @CsvSource({"line1, Weg 1, street, Weg, 0", "apartment, 12, unit, 2, 1"})
   void warnsOfASynonymUnlessItRepeatsThePrintedField(
@@ -343,6 +353,7 @@ class RealOrderEmailTest {
         "prize.com./c",
         "t.co/c",
         "163.cn/c",
+        "PRIZE.STORE/claim?u=7",
         "prize.no/c",
         "HTTP://PRIZE.EXAMPLE",
         "ftp://prize.example",

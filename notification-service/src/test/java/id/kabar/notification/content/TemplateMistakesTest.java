@@ -237,6 +237,7 @@ class TemplateMistakesTest {
           body                          | Hi                             | is not used
           body (1).html                 | Hi                             | is not used
           body.hmtl                     | Hi                             | is not used
+          subjet.txt                    | Hi                             | is not used
           subjects.txt                  | Hi                             | is not used
           index.html                    | Hi                             | is not used
           ../label.properties           | total=Sum                      | is not used

@@ -16,6 +16,9 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanFactory;
@@ -333,6 +336,47 @@ class ErasureIT extends RunningService {
     assertThat(database.columnsWith("visited")).isEmpty();
     assertThat(database.columnsWith("bulk reason")).contains("dead_letter_audit.reason");
     assertThat(database.columnsWith("about budi")).contains("resend.reason");
+  }
+
+  /** The CLI selects even one dead letter with a filter. */
+  @ParameterizedTest
+  @CsvSource({"discard, REJECTED", "replay, REJECTED", "replay, OUTCOME_UNKNOWN"})
+  void reasonOfAnActionByFilterStaysOnlyIfItConcernedSeveralOrders(String action, String cause) {
+    suspendSending();
+    List<Long> own = List.of(openDeadLetter(order, cause), openDeadLetter(order, cause));
+    List<Long> mixed =
+        List.of(openDeadLetter(order, cause), openDeadLetter(UUID.randomUUID(), cause));
+    operator().post("/dead-letters/" + action, Map.of("ids", own, "reason", "own " + event));
+    operator().post("/dead-letters/" + action, Map.of("ids", mixed, "reason", "mixed " + event));
+    assertThat(database.columnsWith("own " + event)).contains("dead_letter_audit.reason");
+
+    erase();
+
+    assertThat(database.columnsWith("own " + event)).isEmpty();
+    assertThat(database.columnsWith("mixed " + event)).contains("dead_letter_audit.reason");
+  }
+
+  private long openDeadLetter(UUID ofOrder, String cause) {
+    UUID id = UUID.randomUUID();
+    return jdbc.sql(
+            """
+            with ledger as (
+              insert into processed_event (event_id, order_id, state, attempts, unknown_since)
+              values (:event, :order, 'UNSENT', 1, case :cause when 'OUTCOME_UNKNOWN' then now() - interval '9 days' end)
+            )
+            insert into dead_letter (reference, event_id, order_id, cause, detail, state, attempts,
+                                     first_failed_at, last_failed_at, dead_letter_offset, headers, payload)
+            values (gen_random_uuid(), :event, :order, :cause, '', 'OPEN', 1, now(), now(), 0, '[]', convert_to(:json, 'UTF8'))
+            returning id
+            """)
+        .params(
+            Map.of(
+                "event", id,
+                "order", ofOrder,
+                "cause", cause,
+                "json", OrderPaidRecords.json(id, ofOrder)))
+        .query(Long.class)
+        .single();
   }
 
   @Test
