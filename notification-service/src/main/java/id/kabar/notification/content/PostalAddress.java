@@ -58,6 +58,8 @@ final class PostalAddress {
               + "|building|block|entrance|stair|district|village|landmark|neighbo|town|suburb|sublocality|lines$|kabupaten"
               + "|complement|addition$|zusatz|civico|chome|banchi|(line|address)\\d)).*)");
 
+  private static final int MAX_NAMED_PARTS = 5;
+
   private static final Pattern REGION_CODE = Pattern.compile("^([A-Z]{2})-(?:\\d+|([A-Z]{1,3}))$");
 
   /** By two- and three-letter code and by English name, in lower case. */
@@ -102,15 +104,15 @@ final class PostalAddress {
 
   /** Describes what the printed address may lack. */
   static Optional<String> warning(JsonNode address) {
-    return lacksStreet(address)
-        ? Optional.of("data.deliveryAddress has no known street field; send it as a list of lines")
-        : unknownParts(address)
-            .findFirst()
-            .map(
-                name ->
-                    "data.deliveryAddress."
-                        + name
-                        + " is not printed; send the address as a list of lines");
+    if (lacksStreet(address)) {
+      return Optional.of(
+          "data.deliveryAddress has no known street field; send it as a list of lines");
+    }
+    return unknownParts(address)
+        .limit(MAX_NAMED_PARTS)
+        .map("data.deliveryAddress."::concat)
+        .reduce((names, name) -> names + ", " + name)
+        .map(names -> "The email omits " + names + "; send the address as a list of lines");
   }
 
   private static Stream<String> unknownParts(JsonNode address) {

@@ -42,11 +42,11 @@ public final class TemplateFolder {
   private static final String EXAMPLE = "example.json";
   private static final String REQUIRED = "required.txt";
 
-  /** The paths that an editor or a slip makes of a template's, but not backups or pictures. */
+  /** The paths that an editor or a slip makes of a template's, but not backups, notes or pictures. */
   private static final Pattern LIKE_TEMPLATE =
       Pattern.compile(
-          "(?i)(?!.*(\\.(bak|orig|old|mjml|md|png|jpe?g|gif|svg|pdf)\\b|~$))"
-              + "((.*/)?((subject|body|label|example|required)[^/]*|partials/[^/]+)|.*/.*\\.x?html?)");
+          "(?i)(?!.*(\\.(bak|orig|old|mjml|md|png|jpe?g|gif|svg|pdf)\\b|~$|readme|notes|licen[cs]e))"
+              + "((.*/)?((subject|body|label|example|required)[^/]*|partials/[^/]+)|.*/.*\\.(x?html?|txt))");
 
   private static final Pattern HTML =
       Pattern.compile("(?i)<!doctype html|<br ?/?>|</[a-z][a-z\\d]*>");

@@ -15,6 +15,7 @@ import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import id.kabar.support.digest.Sha256;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,9 @@ class Erasures {
   Counts erase(ErasedCustomer customer, Set<UUID> events) {
     orders.addErased(customer.orders());
     orders.refresh();
+    List<UUID> erasedEarlier =
+        statements.query(WITH_REASONS, Map.of(), (row, _) -> row.getObject(1, UUID.class));
+    blankReasons(Stream.of(customer.orders(), events, erasedEarlier).flatMap(Collection::stream).toList());
     Predicate<Stored<?>> theirs = row -> customer.isIn(row.payload(), row.order());
     Consumer<Stored<UUID>> fromWaiting = eraser(customer, data::eraseWaiting, this::eraseWaiting);
     Consumer<Stored<Long>> fromDeadLetter =
@@ -98,9 +102,6 @@ class Erasures {
     data.eraseFromReasons(customer.address());
     // Only the list leads to an email with a former address, if a restore gave its order a new id.
     tasks.runErasures(this::eraseListed);
-    List<UUID> erasedEarlier =
-        statements.query(WITH_REASONS, Map.of(), (row, _) -> row.getObject(1, UUID.class));
-    blankReasons(Stream.concat(events.stream(), erasedEarlier.stream()).toList());
     return new Counts(waiting, deadLetters);
   }
 
@@ -129,9 +130,9 @@ class Erasures {
           Stream.of(email.order(), email.event(), Listing.emailIdOf(email.payload()))
               .forEach(waiting::add);
         };
+    blankReasons(ids); // first, because only a whole order shows which actions concerned it alone
     scan(WAITING_OF_ERASED, ids, UUID.class, LOWEST_ID, erased, fromWaiting);
     scan(DEAD_LETTERS_OF_ERASED, ids, Long.class, 0L, erased, this::eraseDeadLetter);
-    blankReasons(ids);
     return waiting;
   }
 

@@ -1,4 +1,4 @@
--- An operator's reason may name the customer. An entry with a filter is part of a bulk action, and keeps its reason.
+-- An operator's reason may name the customer.
 with resends as (
     update resend
     set reason = 'erased', recipient = 'erased@kabar.invalid'
@@ -10,9 +10,7 @@ with resends as (
         select unnest(cast(:erased as uuid[]))))
       and recipient <> 'erased@kabar.invalid'
 )
-update dead_letter_audit
-set reason = null
-where letter_id = any(array(
+select blank_reasons(array(
     select id from dead_letter where order_id = any(:erased)
     union all
     select id from dead_letter where event_id = any(:erased)
@@ -20,4 +18,3 @@ where letter_id = any(array(
     select id from dead_letter where event_id = any(array(select event_id from resend where original_id = any(:erased)))
     union all
     select unnest(cast(:deadLetters as bigint[]))))
-  and filter is null and reason is not null

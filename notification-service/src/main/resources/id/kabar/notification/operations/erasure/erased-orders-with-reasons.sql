@@ -6,4 +6,4 @@ where erased and order_id = any(array(
     select unnest(array[order_id, original_id, event_id]) from resend where recipient <> 'erased@kabar.invalid'
     union all
     select unnest(array[order_id, event_id]) from dead_letter d
-    where exists (select from dead_letter_audit where letter_id = d.id and filter is null and reason is not null offset 0)))
+    where exists (select from dead_letter_audit where letter_id = d.id and reason is not null offset 0)))

@@ -5,11 +5,7 @@ with due as materialized (
       and (select state from processed_event where event_id = d.event_id) is distinct from 'UNSENT'
     order by settled_at
     limit :batch
-), reasons as (
-    -- The audit entries stay, but an erasure could no longer find them. A bulk action keeps its reason.
-    update dead_letter_audit
-    set reason = null
-    where letter_id = any(array(select id from due)) and filter is null and reason is not null
 )
+-- The audit entries stay, but an erasure could no longer find their reasons.
 delete from dead_letter
-where id = any(array(select id from due))
+where id = any(cast((select blank_reasons(array(select id from due))) as bigint[]))

@@ -77,10 +77,15 @@ public final class HelpLayout {
   private static String options(Help help) {
     CommandLine command = help.commandSpec().commandLine();
     boolean remote = command.getParent() == null || CommandGroup.OPERATE.contains(command);
-    return optionSection(help, "Required options", OptionSpec::required)
-        + optionSection(help, "Options", option -> !option.required() && !isShared(option))
+    return optionSection(help, "Required options", HelpLayout::isRequired)
+        + optionSection(help, "Options", option -> !isRequired(option) && !isShared(option))
         + optionSection(help, "Remote deployment", option -> remote && isRemote(option))
         + optionSection(help, "Global options", option -> isShared(option) && !isRemote(option));
+  }
+
+  /** Picocli calls the options of an exclusive group required, even if the group is optional. */
+  private static boolean isRequired(OptionSpec option) {
+    return option.required() && option.group() == null;
   }
 
   private static String optionSection(Help help, String heading, Predicate<OptionSpec> belongs) {

@@ -60,12 +60,16 @@ public final class Erase implements Callable<Integer> {
         names = "--former-only",
         description =
             "Keep the orders and emails that now have another address, and erase only this address from them.")
-    private boolean formerOnly;
+    boolean formerOnly;
 
     @Option(
         names = "--all",
         description = "Also erase the orders and emails that now have another address.")
     private boolean all;
+
+    boolean isChosen() {
+      return formerOnly || all;
+    }
   }
 
   @Override
@@ -78,7 +82,7 @@ public final class Erase implements Callable<Integer> {
       ServiceClient orders = deployment.operator(OperatorApi.ORDER_SERVICE);
       if (dryRun) {
         ErasurePreview preview = ErasurePreview.of(orders, address, scope.formerOnly);
-        call.print(preview.response(), _ -> preview.print());
+        call.print(preview.response(), _ -> preview.print(scope));
         return 0;
       }
       ServiceClient notifications = deployment.operator(OperatorApi.NOTIFICATION_SERVICE);
@@ -99,12 +103,11 @@ public final class Erase implements Callable<Integer> {
   /** Completes the scope, or throws. Version 0.11.0 of order-service would not require it. */
   static void decide(
       ServiceClient orders, String address, Scope scope, Optional<UnaryOperator<String>> terminal) {
-    boolean chosen = scope.formerOnly || scope.all;
-    if (chosen && terminal.isEmpty()) {
+    if (scope.isChosen() && terminal.isEmpty()) {
       return;
     }
     ErasurePreview preview = ErasurePreview.of(orders, address, scope.formerOnly);
-    if (preview.hasFormer() && !chosen) {
+    if (preview.hasFormer() && !scope.isChosen()) {
       scope.formerOnly = preview.asksToKeep(terminal.orElseThrow(preview::choiceRequired));
       scope.all = !scope.formerOnly;
       preview = scope.all ? preview : ErasurePreview.of(orders, address, true);

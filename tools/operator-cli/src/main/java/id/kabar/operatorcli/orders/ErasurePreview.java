@@ -15,7 +15,7 @@ record ErasurePreview(JsonNode response) {
   private static final int MAX_LISTED = 20;
 
   private static final String FORMER =
-      "These have a correction of their address, so they may belong to another person:";
+      "These were corrected or resent to another address, so they may belong to another person:";
   private static final String IN_DOUBT =
       "If a correction has failed, Kabar cannot keep its order: resolve the correction first, or use --all.";
   private static final String UNFINISHED =
@@ -60,7 +60,7 @@ record ErasurePreview(JsonNode response) {
     }
   }
 
-  void print() {
+  void print(Erase.Scope scope) {
     if (response.has("orders")) {
       Terminal.info(
           "The erasure would cover %s and %s.",
@@ -72,7 +72,11 @@ record ErasurePreview(JsonNode response) {
     }
     if (hasFormer()) {
       Terminal.caution("%s", list(FORMER, response.path("former")));
-      Terminal.info("--former-only keeps them, and --all erases them too. %s", IN_DOUBT);
+      if (scope.isChosen()) {
+        Terminal.info(scope.formerOnly ? "They would be kept." : "They would be erased too.");
+      } else {
+        Terminal.info("--former-only keeps them, and --all erases them too. %s", IN_DOUBT);
+      }
     }
     printUnfinished(response, MAX_LISTED);
     Terminal.info("Nothing was erased. The shop's outbox and waiting emails were not searched.");

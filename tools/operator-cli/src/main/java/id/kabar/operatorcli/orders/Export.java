@@ -68,10 +68,13 @@ public final class Export implements Callable<Integer> {
           "Not included, because their personal data has expired: %s.",
           Terminal.plural(counts.orders().expired(), "order"));
     }
-    Terminal.note(
-        counts.orders().included() + counts.emails().included() == 0
-            ? "Check the spelling; the customer may also have been erased, or their data may have expired."
-            : "Review the document before you send it: data and messages are the shop's own text, and may name other people.");
+    if (counts.orders().included() + counts.emails().included() > 0) {
+      Terminal.note(
+          "Review the document before you send it: data and messages are the shop's own text, and may name other people.");
+    } else if (orders + emails + counts.orders().expired() == 0) {
+      Terminal.note(
+          "Check the spelling; the customer may also have been erased, or their data may have expired.");
+    }
   }
 
   private static String describe(long orders, long emails) {

@@ -63,7 +63,7 @@ public final class Terminal {
 
   /** The text in a style where there is a terminal that wants it; NO_COLOR is respected. */
   public static String styled(Style style, String text) {
-    return Ansi.AUTO.enabled() ? style.on() + text + style.off() : text;
+    return Ansi.AUTO.enabled() ? style.on() + text + Style.reset.on() : text;
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // its annotation is in no library we have
