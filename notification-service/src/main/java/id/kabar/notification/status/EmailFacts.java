@@ -289,8 +289,8 @@ public record EmailFacts(
 
   private boolean hasCorrectionBetween(Instant start, Instant end) {
     return activity.corrections().stream()
-            .map(OrderActivity.Correction::correctedAt)
-            .anyMatch(at -> at.isAfter(start) && at.isBefore(end));
+        .map(OrderActivity.Correction::correctedAt)
+        .anyMatch(at -> at.isAfter(start) && at.isBefore(end));
   }
 
   public boolean isRedirected() {

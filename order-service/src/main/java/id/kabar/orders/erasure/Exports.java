@@ -154,7 +154,8 @@ class Exports {
       Pattern own = Pattern.compile(new StoredAddress(customer.spellings()).pattern());
       return ADDRESS_OR_ESCAPE
           .matcher(entry)
-          .replaceAll(it -> it.group(1) == null || own.matcher(it.group()).matches() ? "$0" : HIDDEN);
+          .replaceAll(
+              it -> it.group(1) == null || own.matcher(it.group()).matches() ? "$0" : HIDDEN);
     }
     List<String> others =
         addresses.stream()

@@ -183,6 +183,7 @@ final class Faults {
     return world.provider.supportsIdempotencyKeys()
         && !lastedUntil(email, ADDRESS_IN_DOUBT, interrupted)
         && !lastedUntil(email, TEMPLATES_MISSING, interrupted)
+        && !hasLostItsFiles(email)
         && interrupted.plus(KEY_VALIDITY).isAfter(world.time.instant());
   }
 

@@ -19,7 +19,7 @@ public final class TypedLinks {
           "(?:\\p{L}|[\\p{L}\\d]\\d)\\.(?:" + COUNTRY + ")",
           "[\\p{L}\\d-]{4}\\.(?:[a-z]{3,24}|xn--[a-z\\d]{1,20})",
           "\\.(?iu:com|net|org|info|biz|app|dev|top|xyz|shop|site|link|page|click|online"
-+ "|store|live|win|icu|vip|club|fun|space|website|tech|example|io|ly|me|cc|cn|de|ru|tk|uk|рф)",
+              + "|store|live|win|icu|vip|club|fun|space|website|tech|example|io|ly|me|cc|cn|de|ru|tk|uk|рф)",
           "\\d\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
 
   /** After a host's end: a number of a house, lot or flat, as in {@code H.no/12}. */

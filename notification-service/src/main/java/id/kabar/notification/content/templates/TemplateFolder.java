@@ -42,7 +42,9 @@ public final class TemplateFolder {
   private static final String EXAMPLE = "example.json";
   private static final String REQUIRED = "required.txt";
 
-  /** The paths that an editor or a slip makes of a template's, but not backups, notes or pictures. */
+  /**
+   * The paths that an editor or a slip makes of a template's, but not backups, notes or pictures.
+   */
   private static final Pattern LIKE_TEMPLATE =
       Pattern.compile(
           "(?i)(?!.*(\\.(bak|orig|old|mjml|md|png|jpe?g|gif|svg|pdf)\\b|~$|readme|notes|licen[cs]e))"

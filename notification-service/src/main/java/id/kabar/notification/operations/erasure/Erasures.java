@@ -89,7 +89,8 @@ class Erasures {
     orders.refresh();
     List<UUID> erasedEarlier =
         statements.query(WITH_REASONS, Map.of(), (row, _) -> row.getObject(1, UUID.class));
-    blankReasons(Stream.of(customer.orders(), events, erasedEarlier).flatMap(Collection::stream).toList());
+    blankReasons(
+        Stream.of(customer.orders(), events, erasedEarlier).flatMap(Collection::stream).toList());
     Predicate<Stored<?>> theirs = row -> customer.isIn(row.payload(), row.order());
     Consumer<Stored<UUID>> fromWaiting = eraser(customer, data::eraseWaiting, this::eraseWaiting);
     Consumer<Stored<Long>> fromDeadLetter =
