@@ -86,10 +86,21 @@ final class Rejections {
       case OTHER_ADDRESS ->
           report.carriesOrder()
               && customer.hasOrderInKabar()
-              && !customer.addressesInKabar().contains(report.addressAsRead());
+              && (!customer.addressesInKabar().contains(report.addressAsRead())
+|| hasAddressOfBlankedCorrection(report));
       case NUMBER_DISPUTED -> isRow && isDisputed(report);
       case ADDRESS_IN_DOUBT -> isRow && !report.is(CORRECTION) && customer.hasOpenCorrection();
     };
+  }
+
+  /** Limit: an erasure blanks its order's correction rows, so they are lost with the erasure. */
+  private static boolean hasAddressOfBlankedCorrection(Report report) {
+    Customer customer = report.customer;
+    return customer.all(ERASURE).stream().anyMatch(each -> each.lost && !each.inKabar)
+        && customer.reports.stream()
+            .filter(each -> each.inKabar && each.setsAddress())
+            .filter(each -> each.address().equals(report.addressAsRead()))
+            .allMatch(each -> each.is(CORRECTION));
   }
 
   static boolean isEarly(Report report) {

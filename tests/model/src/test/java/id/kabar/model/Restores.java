@@ -288,7 +288,9 @@ final class Restores {
     List<Report> owed = shop.reports(State.OWED);
     repeatReports.run();
     world.advance(Step.DURATION);
-    noteLostFromLedger(world.time.instant(), Report::isDated);
+    // The relay has not seen the events of the repeated reports yet.
+    noteLostFromLedger(
+        world.time.instant(), each -> each.isDated() || (owed.contains(each) && each.inKabar));
     world.notifications.jdbc().sql("select declare_restore()").query().singleRow();
     owed.stream()
         .filter(each -> each.email != null && each.state == State.RECORDED)
