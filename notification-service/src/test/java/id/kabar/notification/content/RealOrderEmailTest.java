@@ -367,9 +367,10 @@ class RealOrderEmailTest {
       })
   void leavesOutANameWithALinkAndTheLinkInAnAddress(String link) {
     String order =
-        "{'customerName': 'You have won at %1$s', 'data': {'deliveryAddress': 'Weg 1 %1$s Ulm'}}";
+        "{'customerName': 'You have won at %1$s', 'data': {'deliveryAddress': 'Weg 1 %1$s Ulm'}}"
+            .formatted(link);
 
-    Email email = CONTENT.email("receipt", order.formatted(link));
+    Email email = CONTENT.email("receipt", order);
 
     assertThat(List.of(email.text(), email.html()))
         .allSatisfy(body -> assertThat(body).contains("Weg 1 Ulm").doesNotContain("Dear", "won"));
@@ -399,9 +400,9 @@ class RealOrderEmailTest {
         "Awww.Nice"
       })
   void keepsTextThatOnlyResemblesALink(String text) {
-    String order = "{'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s'}}";
+    String order = "{'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s'}}".formatted(text);
 
-    assertThat(CONTENT.email("receipt", order.formatted(text)).text())
+    assertThat(CONTENT.email("receipt", order).text())
         .contains("Dear " + text + ",", "  " + text + "\n");
   }
 
@@ -433,10 +434,11 @@ class RealOrderEmailTest {
     "SEK, 800, 40"
   })
   void callsCashRoundingRounding(String currency, long total, long rounding) {
-    String order = "{'currency': '%s', 'totalAmount': %s, 'roundingAmount': %s}";
+    String order =
+        "{'currency': '%s', 'totalAmount': %s, 'roundingAmount': %s}"
+            .formatted(currency, total, rounding);
 
-    assertThat(CONTENT.email("receipt", order.formatted(currency, total, rounding)).text())
-        .contains("Rounding: ");
+    assertThat(CONTENT.email("receipt", order).text()).contains("Rounding: ");
   }
 
   @ParameterizedTest
@@ -449,9 +451,11 @@ class RealOrderEmailTest {
     "en, EUR, €10.00"
   })
   void totalNamesACurrencyWhoseSymbolIsAmbiguous(String locale, String currency, String total) {
-    String order = "{'customerLocale': '%s', 'currency': '%s', 'totalAmount': 1000}";
+    String order =
+        "{'customerLocale': '%s', 'currency': '%s', 'totalAmount': 1000}"
+            .formatted(locale, currency);
 
-    Email email = CONTENT.email("receipt", order.formatted(locale, currency));
+    Email email = CONTENT.email("receipt", order);
 
     assertThat(email.text()).contains("Total: " + total + "\n");
     assertThat(email.html()).contains("padding-top:8px\">" + total + "</td>");

@@ -87,7 +87,7 @@ final class Rejections {
           report.carriesOrder()
               && customer.hasOrderInKabar()
               && (!customer.addressesInKabar().contains(report.addressAsRead())
-|| hasAddressOfBlankedCorrection(report));
+                  || hasAddressOfBlankedCorrection(report));
       case NUMBER_DISPUTED -> isRow && isDisputed(report);
       case ADDRESS_IN_DOUBT -> isRow && !report.is(CORRECTION) && customer.hasOpenCorrection();
     };

@@ -73,9 +73,10 @@ class CosmeticFieldsTest {
   @ValueSource(strings = {"J.R. Smith", "Example.com Ltd", "RT.03/RW.05"})
   void textThatOnlyResemblesALinkCausesNoWarning(String text) {
     String fields =
-        "'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s', 'invoiceUrl': 'https://s.example/1'}";
+        "'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s', 'invoiceUrl': 'https://s.example/1'}"
+            .formatted(text);
 
-    assertThat(warnings(order(1, fields.formatted(text)))).isEmpty();
+    assertThat(warnings(order(1, fields))).isEmpty();
   }
 
   @Test
