@@ -52,6 +52,7 @@ final class KnownFields {
     List<String> chosen = keys.stream().flatMap(this::linesIfGiven).findFirst().orElse(List.of());
     Set<String> words = words(chosen.stream());
     keys.stream()
+        .filter(unused::containsKey)
         .filter(key -> words.containsAll(words(linesIfGiven(key).flatMap(List::stream))))
         .forEach(unused::remove);
     return chosen;
