@@ -218,7 +218,7 @@ class OutgrowIT {
     @Override
     public void close() throws IOException {
       relay.close();
-      assertThat(thread.isAlive()).isFalse();
+      await().atMost(Duration.ofSeconds(30)).until(() -> !thread.isAlive());
     }
   }
 
