@@ -68,6 +68,8 @@ final class SessionProperties {
     properties.putIfAbsent(prefix + "starttls.enable", "true");
     properties.putIfAbsent(prefix + "connectiontimeout", Long.toString(connectTimeout.toMillis()));
     properties.putIfAbsent(prefix + "timeout", Long.toString(timeout.toMillis()));
+    // A bounce would otherwise return the body, with any link that resets a password (RFC 3461).
+    properties.putIfAbsent(prefix + "dsn.ret", "HDRS");
     properties.put("mail.mime.allowutf8", "true");
     properties.put(prefix + "quitwait", "false");
     properties.remove(prefix + "chunksize"); // BDAT has no final dot to hold back

@@ -45,6 +45,21 @@ class SmtpSettingsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "DSN, email.provider=smtp, MAIL FROM:<no-reply@toko.example> RET=HDRS",
+    "DSN, spring.mail.properties.mail.smtp.dsn.ret=FULL, MAIL FROM:<no-reply@toko.example> RET=FULL",
+    "DSN, spring.mail.properties.mail.smtps.dsn.ret=FULL, MAIL FROM:<no-reply@toko.example> RET=FULL",
+    "PIPELINING, email.provider=smtp, MAIL FROM:<no-reply@toko.example>"
+  })
+  void requestsOnlyTheHeadersInABounceByDefault(String extension, String setting, String command) {
+    server.to("EHLO", "250-ready\r\n250 " + extension);
+
+    GivenSmtp.send(given.provider(server.port(), setting), "ani@example.com");
+
+    assertThat(server.lines()).contains(command);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "EHLO, 550 Bad HELO - Host impersonating domain name, true",
     "EHLO, 550 You are not me, true",
     "EHLO, 421 4.7.0 Try again later (EHLO), true",
