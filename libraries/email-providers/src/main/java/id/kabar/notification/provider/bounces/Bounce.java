@@ -8,15 +8,19 @@ import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.mime.RawMessage;
+import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.InternetHeaders;
+import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.MimeUtility;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,17 +89,35 @@ record Bounce(List<Status> statuses, InternetHeaders returned) {
     }
     var parts = new MimeMultipart(mime.getDataHandler().getDataSource());
     for (int i = 0; i < parts.getCount(); i++) {
-      var part = parts.getBodyPart(i);
+      BodyPart part = parts.getBodyPart(i);
       if (part.isMimeType("message/delivery-status")
           || part.isMimeType("message/global-delivery-status")) {
+        List<Status> statuses = statusesIn(contentOf(part).readNBytes(MAX_STATUS_BYTES));
         return new Bounce(
-            statusesIn(part.getInputStream().readNBytes(MAX_STATUS_BYTES)),
+            statuses.isEmpty() ? failedRecipientsOf(mime) : statuses,
             i + 1 < parts.getCount()
-                ? new InternetHeaders(parts.getBodyPart(i + 1).getInputStream(), true)
+                ? new InternetHeaders(contentOf(parts.getBodyPart(i + 1)), true)
                 : new InternetHeaders());
       }
     }
     throw new MessagingException("The report has no delivery status");
+  }
+
+  /** Jakarta Mail decodes no part of a type message/*, although RFC 6533 allows it for its own. */
+  private static InputStream contentOf(BodyPart part) throws MessagingException, IOException {
+    String encoding = ((MimeBodyPart) part).getEncoding();
+    return encoding != null
+            && StringUtils.startsWithIgnoreCase(part.getContentType(), "message/global")
+        ? MimeUtility.decode(((MimeBodyPart) part).getRawInputStream(), encoding)
+        : part.getInputStream();
+  }
+
+  /** Some of Google's reports name the recipients only here, and state no cause. */
+  private static List<Status> failedRecipientsOf(MimeMessage report) throws MessagingException {
+    return addressesIn(requireNonNullElse(report.getHeader("X-Failed-Recipients", ","), ""))
+        .stream()
+        .map(recipient -> new Status(recipient, "failed", "", ""))
+        .toList();
   }
 
   private static List<Status> statusesIn(byte[] part) throws MessagingException {
@@ -123,11 +145,7 @@ record Bounce(List<Status> statuses, InternetHeaders returned) {
     }
     String envelope = field(returned, RawMessage.ENVELOPE_TO);
     List<String> own =
-        envelope.isEmpty()
-            ? Stream.of(InternetAddress.parseHeader(field(returned, "To"), false))
-                .map(each -> address(each.getAddress()))
-                .toList()
-            : List.of(address(envelope));
+        envelope.isEmpty() ? addressesIn(field(returned, "To")) : List.of(address(envelope));
     for (Status status : statuses) {
       if (status.hasFailed() && own.contains(status.recipient)) {
         String detail = BounceReason.detail("Returned by a mail server", status.reply());
@@ -150,6 +168,13 @@ record Bounce(List<Status> statuses, InternetHeaders returned) {
   static String field(InternetHeaders fields, String name) {
     String value = requireNonNullElse(fields.getHeader(name, null), "");
     return StringUtils.truncate(value.replaceAll("\\s+", " ").strip(), MAX_FIELD_LENGTH);
+  }
+
+  private static List<String> addressesIn(String header) throws MessagingException {
+    return Stream.of(
+            InternetAddress.parseHeader(StringUtils.truncate(header, MAX_FIELD_LENGTH), false))
+        .map(each -> address(each.getAddress()))
+        .toList();
   }
 
   /** Takes {@code rfc822; <ani@example.com>} too. */

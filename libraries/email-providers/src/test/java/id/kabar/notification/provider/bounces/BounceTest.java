@@ -13,6 +13,8 @@ import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeUtility;
+import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +92,70 @@ class BounceTest {
 
     assertThat(read(bounce(other + "\n" + UNKNOWN, RETURNED)).orElseThrow().kind())
         .isEqualTo(ReportKind.BOUNCED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ani@example.com                         | FAILED    | FAILED
+          budi@example.com,\\n <ANI@example.com>   | FAILED    | FAILED
+          ani@home.example                        | FORWARDED | ACCEPTED
+          """)
+  void readsTheFailedRecipientsOfAReportWithAnEmptyStatus(
+      String failed, MailboxAction action, ReportKind kind) throws Exception {
+    String header = "X-Failed-Recipients: " + failed.translateEscapes() + "\n";
+    String empty = bounce("", RETURNED).replace("Reporting-MTA: dns; mail.toko.example\n\n", "");
+
+    var report = read(header + empty).orElseThrow();
+
+    assertThat(action.isOfReport(report.id())).as(report.id()).isTrue();
+    assertThat(report.kind()).isEqualTo(kind);
+    assertThat(BounceReason.of(report.detail())).isEmpty();
+    assertThat(read(empty)).isEmpty();
+  }
+
+  @Test
+  void statusOverrulesTheFailedRecipients() throws Exception {
+    String delayed = bounce(status("ani@example.com", "delayed", "4.4.1", "Timeout"), RETURNED);
+
+    assertThat(read("X-Failed-Recipients: ani@example.com\n" + delayed).orElseThrow().kind())
+        .isEqualTo(ReportKind.DELAYED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "message/global, base64",
+    "Message/Global-Headers, BASE64",
+    "message/global, quoted-printable",
+    "message/global, 8bit"
+  })
+  void decodesTheInternationalParts(String returnedType, String encoding) throws Exception {
+    String status = status("saša@example.com", "failed", "5.1.1", "User unknown");
+    String header = "\nContent-Transfer-Encoding: " + encoding;
+    String message =
+        bounce(encoded(status, encoding), encoded(RETURNED.replace("ani", "saša"), encoding))
+            .replace("Reporting-MTA: dns; mail.toko.example\n\n", "")
+            .replace("message/delivery-status", "message/global-delivery-status" + header)
+            .replace("message/rfc822", returnedType + header);
+
+    assertThat(read(message).orElseThrow().kind()).isEqualTo(ReportKind.BOUNCED);
+  }
+
+  @Test
+  void ignoresAnEncodingThatThePartsTypeForbids() throws Exception {
+    String mislabeled = "message/rfc822\nContent-Transfer-Encoding: base64";
+
+    assertThat(read(bounce(UNKNOWN, RETURNED).replace("message/rfc822", mislabeled))).isPresent();
+  }
+
+  private static String encoded(String text, String encoding) throws Exception {
+    var bytes = new ByteArrayOutputStream();
+    try (var encoder = MimeUtility.encode(bytes, encoding)) {
+      encoder.write(text.getBytes(UTF_8));
+    }
+    return bytes.toString(UTF_8);
   }
 
   @ParameterizedTest
