@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Names the settings that can fix a failed SMTP session. It never changes what Kabar does. */
-record SmtpAdvice(SmtpLogin login, Greeting greeting, boolean requiresTls) {
+record SmtpAdvice(
+    SmtpLogin login, Greeting greeting, boolean requiresTls, boolean hasEnvelopeSender) {
 
   /** The state of the server's first positive reply. */
   enum Greeting {
@@ -42,9 +43,10 @@ record SmtpAdvice(SmtpLogin login, Greeting greeting, boolean requiresTls) {
         if (disablesPasswords(report)) {
           yield login.settingsAfter(report);
         }
+        String envelope = hasEnvelopeSender ? "spring.mail.properties.mail.smtp.from, " : "";
         yield concernsDnsRecords(report)
             ? "the SPF, DKIM and DMARC records of the sender's domain"
-            : "email.from, " + login.settings();
+            : envelope + "email.from, " + login.settings();
       }
     };
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.FailureKind;
@@ -84,8 +85,8 @@ final class SmtpConnection extends SMTPTransport {
     try {
       connect(host, port, login.username(), login.secret());
     } catch (MessagingException e) {
-      if (stage == Stage.LOGIN && login instanceof SmtpLogin.Token token) {
-        token.tokens().invalidate(); // a permission granted since then needs a new token
+      if (stage == Stage.LOGIN) {
+        login.onRejected();
       }
       throw notSent(rejection != null ? rejection : connectFailure(e, host + ":" + port));
     }
@@ -118,7 +119,7 @@ final class SmtpConnection extends SMTPTransport {
   /**
    * Names the sender and cancels the email. Only a permanent rejection throws {@link EmailNotSent}.
    *
-   * @return whether the server accepted the sender
+   * @return whether the server accepted the command; many judge the sender only at a later one
    */
   boolean acceptsSender(String address) {
     String from = envelopeFrom(address).replaceAll("^<|>$", "");
@@ -142,9 +143,11 @@ final class SmtpConnection extends SMTPTransport {
   }
 
   private String envelopeFrom(String sender) {
-    return session
-        .getProperties()
-        .getProperty("mail." + getURLName().getProtocol() + ".from", sender);
+    return requireNonNullElse(property("from"), sender);
+  }
+
+  private @Nullable String property(String name) {
+    return session.getProperty("mail." + getURLName().getProtocol() + "." + name);
   }
 
   /** Whether the server replies promptly. A firewall may have dropped the connection silently. */
@@ -303,9 +306,8 @@ final class SmtpConnection extends SMTPTransport {
   }
 
   private EmailNotSent notSent(FailureReport report) {
-    String required =
-        session.getProperty("mail." + getURLName().getProtocol() + ".starttls.required");
-    return new SmtpAdvice(login, greeting, Boolean.parseBoolean(required)).addTo(report);
+    boolean requiresTls = Boolean.parseBoolean(property("starttls.required"));
+    return new SmtpAdvice(login, greeting, requiresTls, property("from") != null).addTo(report);
   }
 
   private static String cause(Exception thrown) {

@@ -26,6 +26,9 @@ public sealed interface SmtpLogin {
     return settings();
   }
 
+  /** Call it after a server has rejected the secret. */
+  default void onRejected() {}
+
   record Password(@Nullable String username, @Nullable String secret) implements SmtpLogin {
 
     @Override
@@ -65,6 +68,11 @@ public sealed interface SmtpLogin {
                 .withHint(e.isPermanent() ? FailureKind.ACCOUNT : FailureKind.UNAVAILABLE)
                 .withSettings("email.smtp.oauth2.*"));
       }
+    }
+
+    @Override
+    public void onRejected() {
+      tokens.invalidate(); // a permission granted since then needs a new token
     }
 
     @Override

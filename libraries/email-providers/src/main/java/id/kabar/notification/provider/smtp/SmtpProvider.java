@@ -177,7 +177,7 @@ final class SmtpProvider implements RawEmailProvider, DisposableBean {
       return Optional.of(
           server.describe(connection)
               + (connection.acceptsSender(sender.address())
-                  ? ""
+                  ? "; the server accepted MAIL FROM, but only `kabar email test` proves the sender"
                   : "; the sender is unchecked, because the server temporarily rejected it"));
     } finally {
       pool.discard(connection);

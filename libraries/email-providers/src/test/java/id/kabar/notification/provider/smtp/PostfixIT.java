@@ -129,7 +129,7 @@ class PostfixIT {
 
   @Test
   void checksTheLogin() {
-    assertThat(provider().checkLogin().orElseThrow()).endsWith("with TLS and logged in");
+    assertThat(provider().checkLogin().orElseThrow()).contains("with TLS and logged in");
 
     FailureReport report =
         catchThrowableOfType(EmailNotSent.class, provider("spring.mail.password=wrong")::checkLogin)
@@ -137,6 +137,19 @@ class PostfixIT {
 
     assertThat(report.describe()).contains("535 5.7.8", "login");
     assertThat(report.settings()).contains("spring.mail.password");
+  }
+
+  /** By default, Postfix delays its verdict on the sender until the first recipient. */
+  @Test
+  void checkDoesNotVouchForASenderThatIsRejectedLater() {
+    EmailProvider provider = provider(PROPERTY + "from=stranger@toko.example");
+
+    assertThat(provider.checkLogin().orElseThrow())
+        .contains("`kabar email test` proves the sender");
+
+    FailureReport report = failureOf(provider, BUDI);
+    assertThat(report.describe()).contains("553 5.7.1", "Sender address rejected");
+    assertThat(report.settings()).startsWith(PROPERTY + "from");
   }
 
   @Test

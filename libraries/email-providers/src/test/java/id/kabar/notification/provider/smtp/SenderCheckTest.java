@@ -1,5 +1,6 @@
 package id.kabar.notification.provider.smtp;
 
+import static id.kabar.notification.provider.smtp.GivenSmtp.adviceOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -30,7 +31,8 @@ class SenderCheckTest {
     var verdict = given.provider(server.port(), setting).checkLogin();
 
     assertThat(server.lines()).startsWith("EHLO toko.example", command, "RSET");
-    assertThat(verdict.orElseThrow()).doesNotContain("unchecked");
+    assertThat(verdict.orElseThrow())
+        .contains("accepted MAIL FROM", "`kabar email test` proves the sender");
   }
 
   @ParameterizedTest
@@ -45,6 +47,18 @@ class SenderCheckTest {
         .isThrownBy(given.provider(server.port())::checkLogin)
         .withMessageContaining(reply.substring(4))
         .satisfies(failure -> assertThat(failure.whatToCheck()).contains(setting));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"MAIL", "RCPT", "."})
+  void adviceNamesTheEnvelopeSenderOnlyIfItIsSet(String command) {
+    String setting = "spring.mail.properties.mail.smtp.from";
+    server.to(command, "553 5.7.1 Sender address rejected: not owned by user");
+
+    var withSetting = given.provider(server.port(), setting + "=bounces@toko.example");
+
+    assertThat(adviceOf(withSetting, "ani@example.com")).startsWith(setting);
+    assertThat(adviceOf(given.provider(server.port()), "ani@example.com")).startsWith("email.from");
   }
 
   @ParameterizedTest

@@ -56,7 +56,7 @@ class XOAuth2IT {
     EmailProvider provider = provider("spring.mail.password=left-over");
     long before = issuer.tokenRequests();
 
-    assertThat(provider.checkLogin().orElseThrow()).endsWith("with TLS and logged in");
+    assertThat(provider.checkLogin().orElseThrow()).contains("with TLS and logged in");
     send(provider, BUDI);
 
     await().atMost(Duration.ofMinutes(1)).until(() -> postfix.emailsOf(BUDI).size() == 1);
