@@ -77,7 +77,7 @@ groups:
         expr: max(notification_bounces_failing) == 1
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "The mailbox of bounces cannot be read, so new bounces are not shown"}
+        annotations: {summary: "The mailbox of bounces or one of its messages cannot be read, so bounces may be missing"}
       - alert: EventsMissing
         expr: max(notification_reconciliation_events{outcome="missing"}) > 0
         for: 2m

@@ -6,7 +6,6 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RejectedReports;
-import id.kabar.notification.provider.bounces.BounceMailbox.Unreadable;
 import id.kabar.notification.recovery.webhooks.MailboxReports;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ record FailureConditions(
                     sample.needingOperator()))
         .ifPresent(found::add);
     if (bounces.wasPolled()) {
-      Optional<String> cause = bounces.failure().map(Unreadable::summary);
+      Optional<String> cause = bounces.problem();
       found.add(new Observation(Alert.BOUNCES_UNREADABLE, cause.isPresent(), cause.orElse("")));
     }
     return found;

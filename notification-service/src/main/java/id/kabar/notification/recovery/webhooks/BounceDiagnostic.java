@@ -4,8 +4,10 @@ import id.kabar.notification.provider.bounces.BounceMailbox;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 
 /** Shows in {@code kabar doctor} whether Kabar learns of bounces. */
 @Component
@@ -38,9 +40,22 @@ record BounceDiagnostic(
                 Finding.error(
                     "The mailbox cannot be read, so new bounces are not shown. "
                         + cause.getMessage(),
-                    "Check the mail server and email.bounces.*. Kabar retries every minute. "
+                    "Check the mail server and email.bounces.*. Kabar tries again at "
+                        + reports.nextPollAt().truncatedTo(ChronoUnit.SECONDS)
+                        + ", or after a restart. "
                         + MANUAL))
-        .orElse(Finding.ok("The mailbox was read."));
+        .orElseGet(this::ofSuccessfulPoll);
+  }
+
+  private Finding ofSuccessfulPoll() {
+    List<Long> uids = reports.passedOver();
+    return uids.isEmpty()
+        ? Finding.ok("The mailbox was read.")
+        : Finding.warning(
+            "The mailbox was read, except for the messages with the UIDs "
+                + StringUtils.truncate(uids.toString())
+                + ", which may be bounces.",
+            "The mail server's log shows why it fails to return them. Repair or delete them; Kabar retries each for three days.");
   }
 
   /** Not a warning, because the emails are sent all the same. */

@@ -31,13 +31,16 @@ public class MailboxReports {
 
   private static final Logger log = LoggerFactory.getLogger(MailboxReports.class);
 
-  /** How far back the mailbox is read after a start. */
+  /** How far the mailbox is read back from the last successful poll, or from the start. */
   private static final Duration LOOK_BACK = Duration.ofDays(3);
 
   /** How far the mail server's clock may be behind. */
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  /** By default, fail2ban bans a host after five failed logins in ten minutes, also for SMTP. */
+  private static final Duration AFTER_REJECTED_LOGIN = Duration.ofMinutes(15);
 
   private final BounceMailbox mailbox;
   private final DeliveryReports reports;
@@ -47,7 +50,8 @@ public class MailboxReports {
   private final Counter unused;
   private final ReentrantLock reading = new ReentrantLock();
 
-  private Position position = Position.START;
+  private volatile Position position = Position.START;
+  private Instant readUntil;
   private String ledgerServer = "";
   private boolean skipped;
   private volatile Instant polledAt = Instant.EPOCH;
@@ -65,13 +69,41 @@ public class MailboxReports {
     this.ledger = ledger;
     this.transaction = transaction;
     this.clock = clock;
+    this.readUntil = clock.instant();
     this.unused = meters.counter("notification.bounces.unused");
-    Gauge.builder("notification.bounces.failing", () -> failure == null ? 0 : 1).register(meters);
+    Gauge.builder("notification.bounces.failing", () -> problem().isPresent() ? 1 : 0)
+        .register(meters);
   }
 
   /** Why the latest poll failed. */
-  public Optional<Unreadable> failure() {
+  Optional<Unreadable> failure() {
     return Optional.ofNullable(failure);
+  }
+
+  /** The UIDs of the messages that the server fails to return. Each poll tries them again. */
+  List<Long> passedOver() {
+    return position.passedOver();
+  }
+
+  /** Why bounces may be missing, without the server's words. */
+  public Optional<String> problem() {
+    return failure()
+        .map(Unreadable::summary)
+        .or(
+            () ->
+                passedOver().stream()
+                    .findAny()
+                    .map(_ -> "The server fails to return some messages. Kabar reads the others."));
+  }
+
+  Instant nextPollAt() {
+    return polledAt.plus(interval());
+  }
+
+  private Duration interval() {
+    return failure().filter(Unreadable::isRejectedLogin).isPresent()
+        ? AFTER_REJECTED_LOGIN
+        : INTERVAL;
   }
 
   /** Whether a poll has ended since the start. */
@@ -84,7 +116,7 @@ public class MailboxReports {
   void pollIfDue() {
     if (mailbox.isConfigured() && reading.tryLock()) {
       try {
-        if (Duration.between(polledAt, clock.instant()).abs().compareTo(INTERVAL) >= 0) {
+        if (Duration.between(polledAt, clock.instant()).abs().compareTo(interval()) >= 0) {
           poll();
         }
       } finally {
@@ -111,14 +143,21 @@ public class MailboxReports {
   private void readNewMessages() throws Unreadable {
     // A failover may have lost reports that this instance has already read.
     String server = ledger.read().server();
+    Instant start = clock.instant();
     skipped = false;
     Position next =
         mailbox.read(
             server.equals(ledgerServer) ? position : Position.START,
-            clock.instant().minus(LOOK_BACK),
+            readUntil.minus(LOOK_BACK),
             report -> report.ifPresentOrElse(this::add, unused::increment));
     if (!skipped) {
+      if (!next.passedOver().isEmpty() && !next.passedOver().equals(passedOver())) {
+        log.warn(
+            "Passed over the unreadable messages with the UIDs {} in the mailbox of bounces",
+            next.passedOver());
+      }
       position = next;
+      readUntil = start;
       ledgerServer = server;
     }
   }

@@ -11,7 +11,6 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RejectedReports;
 import id.kabar.notification.orderservice.RejectedReports.WrongRecipients;
 import id.kabar.notification.orderservice.ShopOutbox;
-import id.kabar.notification.provider.bounces.BounceMailbox.Unreadable;
 import id.kabar.notification.recovery.webhooks.MailboxReports;
 import java.time.Instant;
 import java.util.List;
@@ -30,10 +29,9 @@ class FailureConditionsTest {
       new FailureConditions(failures, deadLetters, orders, bounces);
 
   @Test
-  void unreadableMailboxNamesItsCauseWithoutTheServersWords() {
-    var failure = new Unreadable("The server rejected the login.", new Exception("No, toko"));
+  void unreadableMailboxNamesItsCause() {
     when(bounces.wasPolled()).thenReturn(true);
-    when(bounces.failure()).thenReturn(Optional.of(failure));
+    when(bounces.problem()).thenReturn(Optional.of("The server rejected the login."));
 
     assertThat(conditions.ofEmails())
         .contains(

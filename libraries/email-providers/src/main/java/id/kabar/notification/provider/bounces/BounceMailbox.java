@@ -8,10 +8,10 @@ import id.kabar.notification.settings.SslBundleSetting;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.FolderNotFoundException;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Store;
 import jakarta.mail.internet.InternetHeaders;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,9 +39,21 @@ public class BounceMailbox {
   private static final int PAGE_SIZE = 500;
   private static final Pattern MAIL_SYSTEM = Pattern.compile("(?i)mailer-daemon|postmaster@");
 
-  /** How far the mailbox has been read. */
-  public record Position(long uidValidity, long uid) {
-    public static final Position START = new Position(-1, 0);
+  /**
+   * How far the mailbox has been read.
+   *
+   * @param passedOver the messages up to {@code uid} that the server has failed to return, in order
+   */
+  public record Position(long uidValidity, long uid, List<Long> passedOver) {
+    public static final Position START = new Position(-1, 0, List.of());
+
+    private long firstUnread() {
+      return passedOver.isEmpty() ? uid + 1 : passedOver.getFirst();
+    }
+
+    private boolean isUnread(long other) {
+      return other > uid || Collections.binarySearch(passedOver, other) >= 0;
+    }
   }
 
   /** The message adds the server's words to the summary, which is a constant. */
@@ -57,6 +69,10 @@ public class BounceMailbox {
 
     public String summary() {
       return summary;
+    }
+
+    public boolean isRejectedLogin() {
+      return getCause() instanceof AuthenticationFailedException;
     }
   }
 
@@ -78,18 +94,20 @@ public class BounceMailbox {
   }
 
   /**
-   * Reads the messages after a position that have arrived since a time.
+   * Reads the messages that are unread at a position, and have arrived since a time.
    *
    * @param reports receives an empty value for a bounce that is not about an email of Kabar, or
    *     that is not in the standard format
    */
   public Position read(Position from, Instant since, Consumer<Optional<DeliveryReport>> reports)
       throws Unreadable {
-    try (Store store = Objects.requireNonNull(server).connect()) {
-      var folder = new ImapFolder(store, server.folder());
-      long last = from.uidValidity == folder.uidValidity() ? from.uid : 0;
+    try (var folder = new ImapFolder(Objects.requireNonNull(server))) {
+      Position known = from.uidValidity == folder.uidValidity() ? from : Position.START;
       // The search knows only days, and those of the server's time zone.
-      List<Long> uids = folder.search(last, since.minusSeconds(86_400));
+      List<Long> uids =
+          folder.search(known.firstUnread(), since.minusSeconds(86_400)).stream()
+              .filter(known::isUnread)
+              .toList();
       for (List<Long> page : uids.stream().gather(Gatherers.windowFixed(PAGE_SIZE)).toList()) {
         for (Section head :
             folder.fetch(page, "HEADER.FIELDS (CONTENT-TYPE FROM)", MAX_HEADER_BYTES)) {
@@ -98,8 +116,8 @@ public class BounceMailbox {
           }
         }
       }
-      folder.requireNothingOmitted();
-      return new Position(folder.uidValidity(), uids.isEmpty() ? last : uids.getLast());
+      long last = uids.stream().reduce(known.uid, Math::max);
+      return new Position(folder.uidValidity(), last, folder.passedOver());
     } catch (MessagingException | EmailNotSent e) {
       throw new Unreadable(summaryOf(e), e);
     }

@@ -20,13 +20,16 @@ import org.eclipse.angus.mail.imap.protocol.FetchResponse;
 import org.eclipse.angus.mail.imap.protocol.IMAPResponse;
 import org.eclipse.angus.mail.imap.protocol.INTERNALDATE;
 import org.eclipse.angus.mail.imap.protocol.UID;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A folder that is open for reading. It sends its own commands, because Jakarta Mail's messages
  * cannot limit the length of a header, and stay in memory until the folder is closed.
  */
-final class ImapFolder {
+final class ImapFolder implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(ImapFolder.class);
 
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("d-MMM-yyyy", Locale.US).withZone(ZoneOffset.UTC);
@@ -34,36 +37,81 @@ final class ImapFolder {
   /** The start of one section of a message. */
   record Section(long uid, Instant arrival, ByteArray bytes) {}
 
-  private final IMAPFolder folder;
-  private @Nullable String omission;
+  private final ImapServer server;
+  private final long uidValidity;
+  private final List<Long> passedOver = new ArrayList<>();
+  private IMAPFolder folder;
 
-  ImapFolder(Store store, String name) throws MessagingException {
-    folder = (IMAPFolder) store.getFolder(name);
-    folder.open(Folder.READ_ONLY);
+  ImapFolder(ImapServer server) throws MessagingException {
+    this.server = server;
+    folder = open(server);
+    uidValidity = folder.getUIDValidity();
+  }
+
+  private static IMAPFolder open(ImapServer server) throws MessagingException {
+    Store store = server.connect();
+    try {
+      var folder = (IMAPFolder) store.getFolder(server.folder());
+      folder.open(Folder.READ_ONLY);
+      return folder;
+    } catch (MessagingException e) {
+      store.close();
+      throw e;
+    }
   }
 
   /** Changes when the server renumbers the messages. */
-  long uidValidity() throws MessagingException {
-    return folder.getUIDValidity();
+  long uidValidity() {
+    return uidValidity;
   }
 
-  /** The messages after a UID that have arrived since a day, which is in the server's time zone. */
-  List<Long> search(long afterUid, Instant since) throws MessagingException {
+  /** The messages that the server has failed to return. */
+  List<Long> passedOver() {
+    return passedOver.stream().sorted().toList();
+  }
+
+  /**
+   * The messages from a UID on that have arrived since a day, which is in the server's time zone.
+   * The result may include the last message, even if its UID is lower.
+   */
+  List<Long> search(long firstUid, Instant since) throws MessagingException {
     List<Long> uids = new ArrayList<>();
-    for (Response each :
-        run("UID SEARCH UID " + (afterUid + 1) + ":* SINCE " + DATE.format(since))) {
+    for (Response each : run("UID SEARCH UID " + firstUid + ":* SINCE " + DATE.format(since))) {
       if (each instanceof IMAPResponse found && found.keyEquals("SEARCH")) {
         for (long uid = found.readLong(); uid != -1; uid = found.readLong()) {
           uids.add(uid);
         }
       }
     }
-    // The range includes the last message, even if its UID is lower.
-    return uids.stream().filter(uid -> uid > afterUid).sorted().toList();
+    return uids.stream().sorted().toList();
   }
 
-  /** Marks no message as seen. */
+  /**
+   * Marks no message as seen. A message that fails alone is passed over, so that it cannot keep the
+   * others unread. Throws only if the folder cannot be opened again after such a failure.
+   */
   List<Section> fetch(List<Long> uids, String section, int maxBytes) throws MessagingException {
+    List<Section> sections = new ArrayList<>();
+    try {
+      sections.addAll(fetchTogether(uids, section, maxBytes));
+    } catch (MessagingException e) {
+      log.debug("Failed to fetch the messages with the UIDs {}: {}", uids, e.getMessage());
+      reconnect(); // Dovecot ends the session
+    }
+    List<Long> missing = new ArrayList<>(uids);
+    sections.forEach(each -> missing.remove(Long.valueOf(each.uid())));
+    for (long uid : missing) {
+      if (uids.size() == 1) {
+        passedOver.add(uid);
+      } else {
+        sections.addAll(fetch(List.of(uid), section, maxBytes));
+      }
+    }
+    return sections;
+  }
+
+  private List<Section> fetchTogether(List<Long> uids, String section, int maxBytes)
+      throws MessagingException {
     String set = uids.stream().map(String::valueOf).collect(Collectors.joining(","));
     List<Section> sections = new ArrayList<>();
     for (Response each :
@@ -85,16 +133,14 @@ final class ImapFolder {
         }
       }
     }
-    if (sections.size() < uids.size()) {
-      omission = requireNonNullElse(omission, "It did not return a message that it had listed");
-    }
     return sections;
   }
 
-  /** An omission fails only here, so that one message cannot keep the others unread. */
-  void requireNothingOmitted() throws MessagingException {
-    if (omission != null) {
-      throw new MessagingException(omission);
+  private void reconnect() throws MessagingException {
+    close();
+    folder = open(server);
+    if (folder.getUIDValidity() != uidValidity) {
+      throw new MessagingException("It renumbered the messages while they were being read");
     }
   }
 
@@ -103,13 +149,13 @@ final class ImapFolder {
         folder.doCommand(
             protocol -> {
               Response[] responses = protocol.command(command, null);
-              Response result = responses[responses.length - 1];
-              if (result.isNO()) {
-                omission = "It refused a command: " + result.getRest();
-              } else {
-                protocol.handleResult(result);
-              }
+              protocol.handleResult(responses[responses.length - 1]);
               return responses;
             });
+  }
+
+  @Override
+  public void close() throws MessagingException {
+    folder.getStore().close();
   }
 }

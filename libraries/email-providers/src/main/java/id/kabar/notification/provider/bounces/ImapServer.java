@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.provider.smtp.SmtpLogin;
 import id.kabar.support.tls.RequiredTls;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Store;
@@ -68,7 +69,12 @@ final class ImapServer {
   Store connect() throws MessagingException {
     Store store = session.getStore(url.group("protocol"));
     int port = Integer.parseInt(requireNonNullElse(url.group("port"), "-1"));
-    store.connect(host(), port, username, login.secret());
+    try {
+      store.connect(host(), port, username, login.secret());
+    } catch (AuthenticationFailedException e) {
+      login.onRejected();
+      throw e;
+    }
     return store;
   }
 

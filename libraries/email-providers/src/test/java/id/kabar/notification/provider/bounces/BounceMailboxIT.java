@@ -196,6 +196,19 @@ class BounceMailboxIT {
 
       assertThat(read).hasSize(1);
       assertThat(server.log()).contains("method=XOAUTH2");
+
+      var otherMailbox = new BounceSettings(settings.url(), "other@toko.example", "", null);
+      BounceMailbox rejected = mailbox(otherMailbox, login.toArray(String[]::new));
+      long before = issuer.tokenRequests();
+      // A new token is requested at most every five seconds.
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(
+              () -> {
+                assertFails(rejected, "rejected the login");
+                return issuer.tokenRequests() == before + 2;
+              });
     }
   }
 

@@ -1,0 +1,18 @@
+package id.kabar.notification.provider.bounces;
+
+import static org.mockito.Mockito.mock;
+
+import id.kabar.testservers.DovecotImap;
+import id.kabar.testservers.Postfix;
+
+/** Creates the reader of a mailbox without a running service. */
+public final class GivenMailbox {
+
+  private GivenMailbox() {}
+
+  public static BounceMailbox of(DovecotImap server, String password) {
+    String url = "imap://localhost:" + server.port();
+    return new BounceMailbox(
+        new BounceSettings(url, Postfix.USERNAME, password, null), mock(), mock());
+  }
+}
