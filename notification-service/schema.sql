@@ -175,7 +175,8 @@ end $$;
 
 -- The ledger: each email's claim and outcome. enqueue.sql and claim.sql consult it to drop duplicates.
 -- unknown_since is the mark "may be sent". unsent_claim equals owner until the current claim has set that mark, so
--- take_over_email can tell whether an expired claim had reached the provider.
+-- take_over_email can tell whether an expired claim had reached the provider. overridden_unknown_since keeps the mark
+-- of an email that was repeated without a valid idempotency key, so that it may exist twice.
 CREATE TABLE processed_event (
     event_id uuid NOT NULL,
     order_id uuid NOT NULL,
@@ -954,7 +955,9 @@ language sql stable as $$
                                or exists (select from resend where original_id = d.event_id))
                         then 'ALREADY_RESENT'
                     when d.state = 'OPEN' and is_reported_failure(d.cause) then
-                        case when d.cause = 'BOUNCED' then 'ADDRESS_REFUSED' end
+                        case when p.overridden_unknown_since is not null then 'OUTCOME_UNKNOWN' -- another copy may have arrived
+                             when d.cause = 'BOUNCED' then 'ADDRESS_REFUSED'
+                        end
                     when d.state = 'REPLAYED' then 'ON_ITS_WAY'
                     when d.state <> 'OPEN' then 'NOT_OPEN'
                     when p.unknown_since is not null

@@ -24,7 +24,8 @@ public enum Refusal {
   OUTCOME_UNKNOWN(
       "An earlier attempt may have been accepted, and the provider would not detect a duplicate:"
           + " the customer could get a second email. Check the provider's log, then record"
-          + " that it arrived, or force the replay with a reason."),
+          + " that it arrived, or force the replay with a reason. If it has bounced although another copy arrived,"
+          + " discard the dead letter."),
   /** Occurs only in replay jobs of version 0.1.0. */
   ORIGIN_UNKNOWN("The dead letter did not come from the topic that it was replayed to.");
 

@@ -38,6 +38,12 @@ public class Results {
              (select order_id from processed_event where event_id = :event)
       """;
   private static final String MARK_ERASED = "select mark_erased(:events)";
+  private static final String MARK_REPEATED =
+      """
+      update processed_event
+      set overridden_unknown_since = least(overridden_unknown_since, unknown_since)
+      where event_id = :event
+      """;
   private static final String RELEASE = SqlFile.read(Results.class, "release.sql");
   private static final String WAKE_NEXT = SqlFile.read(Results.class, "wake-next.sql");
 
@@ -159,6 +165,11 @@ public class Results {
       Story.log(evidence.orderId(), eventId, "Confirmed as sent by the provider or an operator");
     }
     return evidence.marked();
+  }
+
+  /** Records that the next call may deliver a second copy, as a forced replay does. */
+  public void markRepeatedInDoubt(UUID eventId) {
+    statements.update(MARK_REPEATED, Map.of("event", eventId));
   }
 
   /** Closes the emails of erased customers without sending them. */

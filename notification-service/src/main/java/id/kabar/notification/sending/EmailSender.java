@@ -4,6 +4,7 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Result;
+import id.kabar.notification.inbox.Results;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.sending.Drafts.Draft;
@@ -38,6 +39,7 @@ class EmailSender {
   private static final Logger log = LoggerFactory.getLogger(EmailSender.class);
 
   private final RepeatPolicy repeats;
+  private final Results results;
   private final EmailPreparer preparer;
   private final ProviderCalls calls;
   private final SendingState sending;
@@ -45,11 +47,13 @@ class EmailSender {
 
   EmailSender(
       RepeatPolicy repeats,
+      Results results,
       EmailPreparer preparer,
       ProviderCalls calls,
       SendingState sending,
       ObservationRegistry observations) {
     this.repeats = repeats;
+    this.results = results;
     this.preparer = preparer;
     this.calls = calls;
     this.sending = sending;
@@ -72,6 +76,9 @@ class EmailSender {
     Optional<Result> withheld = repeats.withhold(email, route.provider());
     if (withheld.isPresent()) { // an earlier attempt may have been accepted
       return Outcomes.withheld(withheld.get());
+    }
+    if (email.unknown() != null && !email.unknown().keyValid()) {
+      results.markRepeatedInDoubt(email.eventId());
     }
     return switch (preparer.prepare(email, route, draft)) {
       case Ready ready -> calls.send(email, ready, route);

@@ -70,7 +70,7 @@ public record EmailFacts(
    * shop's copy needs an operator, because its address is a setting.
    */
   public boolean canBeHandled() {
-    return situation().isRejection() && stored != null && !stored.replayedInDoubt() && !isCopy();
+    return situation().isRejection() && stored != null && !stored.repeatedInDoubt() && !isCopy();
   }
 
   /** Why the provider rejected or bounced it, if a person has then discarded it. */
@@ -161,6 +161,15 @@ public record EmailFacts(
         && stored.sentAt() == null
         && (stored.outcomeUnknown()
             || openDeadLetter().filter(open -> open.cause() == Cause.OUTCOME_UNKNOWN).isPresent());
+  }
+
+  /**
+   * Whether sending it again needs a confirmation. A bounce names only the event id, so it cannot
+   * show that both copies of a repeated email have failed.
+   */
+  public boolean risksDuplicate() {
+    return mayHaveArrived()
+        || (stored != null && stored.repeatedInDoubt() && !isUnsent() && !situation().isSuccess());
   }
 
   public boolean isErased() {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param redirected for a resend: whether its recipient is not its event's; null if not recorded
  * @param superseded whether a later resend has taken its place
  * @param outcomeUnknown whether the provider may have accepted an attempt
- * @param replayedInDoubt whether a person has sent it again after an unknown outcome
+ * @param repeatedInDoubt whether it was repeated after an unknown outcome, without a valid
+ *     idempotency key
  * @param confirmedBy who confirmed that it arrived
  * @param refusalShared whether it is in the inbox after a refusal that other recipients got too
  */
@@ -52,7 +53,7 @@ public record StoredEmail(
     @Nullable Boolean redirected,
     boolean superseded,
     boolean outcomeUnknown,
-    boolean replayedInDoubt,
+    boolean repeatedInDoubt,
     @Nullable String confirmedBy,
     boolean senderReplaced,
     boolean refusalShared) {

@@ -17,7 +17,7 @@ select event_id, coalesce(i.type, p.type, o.type, :receipt) as type, coalesce(i.
        is_resent(event_id) as superseded,
        case when d.state = 'DISCARDED' then d.expired_at end as expired_at,
        p.unknown_since is not null or (d.expired_at is not null and p.state is null) as outcome_unknown, -- or is pruned
-       p.overridden_unknown_since is not null as replayed_in_doubt,
+       p.overridden_unknown_since is not null as repeated_in_doubt,
        p.confirmed_by, p.warnings, p.sender_replaced is true as sender_replaced,
        exists (select from failed_call f where f.event_id = i.event_id and shared_at is not null) as refusal_shared
 from (select event_id from processed_event where order_id = :order or event_id = any(:events)

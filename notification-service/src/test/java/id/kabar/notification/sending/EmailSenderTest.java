@@ -531,6 +531,7 @@ class EmailSenderTest {
             composer, drafts, downloads, providerCalls, outcomes, new LargeEmailLimits());
     return new EmailSender(
         GivenPolicies.repeats(),
+        mock(),
         preparer,
         providerCalls,
         given.sending(),

@@ -147,6 +147,8 @@ enum Action {
   REPORT_BOUNCE(Theme.REPORTS, 1),
   BOUNCE_TO_MAILBOX(Theme.REPORTS, 2),
   READ_MAILBOX(Theme.REPORTS, 1),
+  /** A forced replay delivers a second copy, one of the two bounces, and a person reacts. */
+  BOUNCE_ONE_OF_TWO_COPIES(Theme.REPORTS, 1),
   /** A staging copy has sent its own email about one of the events. */
   REPORT_OF_ANOTHER_INSTALLATION(Theme.REPORTS, 2),
   REPLAY(Theme.REPORTS, 4),

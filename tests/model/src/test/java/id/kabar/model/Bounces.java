@@ -24,14 +24,11 @@ final class Bounces {
     this.guarantees = guarantees;
   }
 
-  /** A bounce has only the event id, so the duplicates under that id have bounced too. */
   void arrive(Step step) {
     step.pick(world.provider.accepted().reversed())
         .ifPresent(
             message -> {
-              world.provider.accepted().stream()
-                  .filter(each -> each.key().equals(message.key()))
-                  .forEach(guarantees.duplicates::noteNotArrived);
+              guarantees.duplicates.noteNotArrived(message);
               guarantees.faults.note(message.email(), Fault.NOT_ARRIVED);
               mailbox.add(
                   MailboxAction.FAILED.report(

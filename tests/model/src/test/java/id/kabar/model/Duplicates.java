@@ -45,8 +45,13 @@ final class Duplicates {
     resends.add(email);
   }
 
+  /** Limit: a ledger that was restored may not know that the email had a second copy. */
   void noteNotArrived(Message message) {
-    notArrived.add(message);
+    List<Message> copies =
+        world.provider.accepted().stream()
+            .filter(each -> each.key().equals(message.key()))
+            .toList();
+    notArrived.addAll(copies.stream().anyMatch(lostByLedger::contains) ? copies : List.of(message));
   }
 
   /** Limit: a restore is not detected if the checkpoint was never copied to Kafka. */

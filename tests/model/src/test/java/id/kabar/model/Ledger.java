@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  */
 final class Ledger {
 
+  /** The causes of the dead letters that a delivery report opens. */
+  static final List<String> BOUNCES = List.of("BOUNCED", "NOT_SENT_BY_PROVIDER");
+
   private static final String FINDINGS =
       """
       select event_id, 'SENT' as finding from processed_event where state = 'SENT'
@@ -116,10 +119,7 @@ final class Ledger {
 
   boolean hasOpenBounce(EmailName email) {
     return open.stream()
-        .anyMatch(
-            each ->
-                nameOf(each.eventId()).equals(email)
-                    && List.of("BOUNCED", "NOT_SENT_BY_PROVIDER").contains(each.code()));
+        .anyMatch(each -> nameOf(each.eventId()).equals(email) && BOUNCES.contains(each.code()));
   }
 
   List<UUID> recordedAsSent() {

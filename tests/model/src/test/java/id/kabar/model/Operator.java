@@ -31,9 +31,27 @@ final class Operator {
   }
 
   void forceReplay() {
+    List<UUID> warned =
+        openDeadLetters().filter(this::warnsOfAnotherCopy).map(Operator::emailOf).toList();
     List<UUID> replayed = replay(Map.of("force", true, "reason", "checked"));
+    warned.stream()
+        .filter(replayed::contains)
+        .filter(id -> !guarantees.ledger.isCopy(id))
+        .map(guarantees.ledger::nameOf)
+        .forEach(guarantees.duplicates::permitResend);
     replayed.forEach(guarantees.duplicates::permitForcedReplay);
     replayed.forEach(guarantees.resends::noteForcedReplay);
+  }
+
+  /** The replay of a bounce is a new email, which is permitted only after this warning. */
+  private boolean warnsOfAnotherCopy(JsonNode deadLetter) {
+    return Ledger.BOUNCES.contains(deadLetter.required("cause").asString())
+        && world
+            .notificationService
+            .get("/dead-letters/" + deadLetter.required("id"))
+            .at("/obstacle/reason")
+            .asString("")
+            .equals("OUTCOME_UNKNOWN");
   }
 
   /** Returns the emails that the request covered. */

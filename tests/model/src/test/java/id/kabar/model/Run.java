@@ -378,6 +378,7 @@ final class Run {
       case REPORT_BOUNCE -> webhooks.report(step, ReportKind.BOUNCED);
       case BOUNCE_TO_MAILBOX -> bounces.arrive(step);
       case READ_MAILBOX -> bounces.read();
+      case BOUNCE_ONE_OF_TWO_COPIES -> SupportCases.bounceOneOfTwoCopies(step).forEach(this::apply);
       case REPORT_OF_ANOTHER_INSTALLATION -> webhooks.reportOfAnotherInstallation(step);
 
       case RESEND -> pick(step, Customer::hasOrder).ifPresent(support::resend);

@@ -30,6 +30,19 @@ final class SupportCases {
             + " READ_MAILBOX VERIFY READ_OUTCOMES READ_MAILBOX");
   }
 
+  /** The first copy bounces to the mailbox, or with a target a webhook reports the second. */
+  static List<Step> bounceOneOfTwoCopies(Step step) {
+    return Sequences.parse(
+        "PAY SEND_AND_LOSE_RESPONSE FORCE_REPLAY SEND "
+            + step.pick(
+                    List.of(
+                        "BOUNCE_TO_MAILBOX:1 SEND_AGAIN",
+                        "REPORT_FAILURE REPLAY",
+                        "REPORT_BOUNCE CORRECT_AND_SEND_FAILED FORCE_REPLAY"))
+                .orElseThrow()
+            + " SEND");
+  }
+
   /** The target adds a second correction, or the erasure of the first address. */
   static List<Step> payCorrected(Step step) {
     return Sequences.parse(

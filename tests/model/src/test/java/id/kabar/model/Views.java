@@ -158,10 +158,14 @@ final class Views {
       page.put(idOf(email), sharedFields(email));
       for (JsonNode letter : deadLetters) {
         if (email.required("id").equals(letter.get("eventId"))) {
+          // The dead letter of a bounce shows this doubt as the obstacle to its replay.
+          boolean bouncedCopy =
+              Ledger.BOUNCES.contains(letter.required("cause").asString())
+                  && wasReplayedInDoubt(email);
           requireSame(
               "the page of " + letter,
-              email.required("mayHaveArrived"),
-              letter.required("mayHaveArrived"));
+              email.required("mayHaveArrived").asBoolean(),
+              letter.required("mayHaveArrived").asBoolean() || bouncedCopy);
         }
       }
       Guarantee.VIEWS_AGREE.require(

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param handled whether a person discarded it after the provider had rejected or bounced it
  * @param beforeCorrection whether its situation concerns an address that was corrected afterwards
  * @param mayHaveArrived whether the provider may have accepted it, although none of its attempts is
- *     recorded as sent
+ *     recorded as sent, or a bounce may concern only one of its two copies
  * @param summary one plain sentence
  * @param until when the wait in the summary ends, if that is known
  * @param actions what support staff can do, the most suitable first
@@ -139,7 +139,7 @@ record EmailStatus(
         email.nextActor() == NextActor.PERSON,
         email.discardedRejection().isPresent(),
         email.endedBeforeCorrection(),
-        email.mayHaveArrived(),
+        email.risksDuplicate(),
         advice.summary(),
         now.until() == null || now.until().isBefore(email.readAt()) ? null : now.until(),
         advice.actions(),

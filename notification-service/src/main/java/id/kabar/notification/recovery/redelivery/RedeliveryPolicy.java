@@ -155,7 +155,7 @@ public final class RedeliveryPolicy {
     if (to == null && hasOwnAddress(email) && (storedRecord(email) == null || !mayReplay(intent))) {
       return email.isCopy() ? Obstacle.COPY_NOT_REPLAYABLE : Obstacle.RECIPIENT_UNKNOWN;
     }
-    return email.mayHaveArrived() && intent != Intent.SEND_AGAIN_DESPITE_DOUBT
+    return email.risksDuplicate() && intent != Intent.SEND_AGAIN_DESPITE_DOUBT
         ? Obstacle.MAY_HAVE_ARRIVED
         : null;
   }

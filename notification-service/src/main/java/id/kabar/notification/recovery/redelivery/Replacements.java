@@ -76,13 +76,18 @@ public class Replacements {
   }
 
   /**
-   * Replays a reported failure. The resend limits do not apply: each dead letter allows one replay.
+   * Replays a reported failure, whose refusal the caller has overridden if it has one. The resend
+   * limits do not apply: each dead letter allows one replay.
    *
    * @return the reason if it was not replayed
    */
   Optional<Refusal> replay(DeadLetter deadLetter, String operator, @Nullable String reason) {
     UUID order = requireNonNull(deadLetter.orderId());
     String why = reason == null ? "replay of dead letter " + deadLetter.id() : reason;
+    Intent intent =
+        deadLetter.refusal() == Refusal.OUTCOME_UNKNOWN
+            ? Intent.SEND_AGAIN_DESPITE_DOUBT
+            : Intent.REPLACE;
     try {
       locked.withEvents(
           order,
@@ -92,7 +97,7 @@ public class Replacements {
             if (email.nextActor() == NextActor.PERSON) { // otherwise another request was faster
               UUID key = requireNonNull(email.stored()).replayId();
               enqueue(
-                  RedeliveryPolicy.decide(email, Intent.REPLACE, null),
+                  RedeliveryPolicy.decide(email, intent, null),
                   new RedeliveryRequest(order, key, null, operator, why),
                   deadLetter.firstFailedAt());
             }

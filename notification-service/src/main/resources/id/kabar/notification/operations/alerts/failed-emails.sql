@@ -10,7 +10,11 @@ with failed as (
     from dead_letter
     where settled_at > now() - interval '1 hour' and last_failed_at > now() - interval '1 hour'
 ), ledger as materialized (
-    select sent_at as begins_at from processed_event where state = 'SENT' and copy_of is null order by sent_at limit 1
+    select sent_at as begins_at
+    from processed_event
+    where state = 'SENT' and copy_of is null and overridden_unknown_since is null
+    order by sent_at
+    limit 1
 ), older_copies as materialized ( -- prune-ledger.sql keeps them for their dead letters
     select coalesce(jsonb_object_agg(event_id, true), '{}') as ids
     from processed_event

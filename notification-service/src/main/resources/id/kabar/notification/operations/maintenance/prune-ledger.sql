@@ -5,8 +5,9 @@ where state <> 'SENDING' and event_id = any(array(
      where state = 'SENT' and sent_at < now() - cast(:retention as interval)
        -- After a restore, Kafka's record can be much newer than the send.
        and (provider_message_id <> '' or created_at < now() - cast(:retention as interval))
-       -- Only this row tells a bounced copy from the customer's email.
-       and (copy_of is null or not exists (select from dead_letter where event_id = p.event_id offset 0))
+       -- Only this row shows that a bounce concerns the shop's copy, or an email that may have arrived nevertheless.
+       and (num_nonnulls(copy_of, overridden_unknown_since) = 0
+            or not exists (select from dead_letter where event_id = p.event_id offset 0))
      order by sent_at
      limit :batch)
     union all

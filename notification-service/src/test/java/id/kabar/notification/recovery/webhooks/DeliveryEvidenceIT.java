@@ -3,13 +3,17 @@ package id.kabar.notification.recovery.webhooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.ServiceWithWebhooks;
+import id.kabar.notification.operations.maintenance.Pruning;
 import id.kabar.serviceclient.ServiceClient;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
@@ -155,6 +159,48 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
     assertThat(PROVIDER.callsFor(awaitResend(order, event))).isOne();
     assertThat(deadLetterOf(event)).isEqualTo("RESOLVED NOT_SENT_BY_PROVIDER");
     discard(gone);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {FULL, NO_SUCH_USER})
+  void bounceAfterAForcedReplayIsSentAgainOnlyWithAConfirmation(String bounce) {
+    UUID order = unknownOutcome();
+    jdbc.sql(
+            "update processed_event set unknown_since = now() - interval '2 days' where event_id = ?")
+        .param(event)
+        .update();
+    PROVIDER.reset();
+    force(event).expect(200);
+    awaitSent(event);
+
+    reportOn(event, "bounced", bounce);
+    jdbc.sql("update processed_event set sent_at = now() - interval '10 years' where event_id = ?")
+        .param(event)
+        .update();
+    beans.getBean(Pruning.class).pruneLedger(Duration.ofDays(3_000)); // keeps the doubt
+
+    assertThat(replay(event).expect(409).text()).contains("replay-outcome-unknown");
+    assertThat(get("/orders/" + order).at("/emails/0/mayHaveArrived").asBoolean()).isTrue();
+    assertThat(stateOf(event)).isEqualTo("SENT");
+
+    force(event).expect(200);
+    UUID resend = awaitResend(order, event);
+    reportOn(resend, "bounced", FULL);
+    assertThat(replay(resend).status()).as("a resend has its own id").isEqualTo(200);
+  }
+
+  @Test
+  void bounceAfterARetryUnderOneKeyNeedsNoConfirmation() {
+    UUID order = unknownOutcome();
+    PROVIDER.reset();
+    replay(event).expect(200);
+    awaitSent(event);
+
+    reportOn(event, "bounced", FULL);
+
+    assertThat(get("/orders/" + order).at("/emails/0/mayHaveArrived").asBoolean()).isFalse();
+    replay(event).expect(200);
+    awaitResend(order, event);
   }
 
   @Test

@@ -8,6 +8,7 @@ import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.SeveralInstances;
 import id.kabar.notification.provider.ReportKind;
+import id.kabar.notification.sending.failure.RepeatPolicy;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.DovecotImap;
 import id.kabar.testservers.Postfix;
@@ -18,10 +19,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 
@@ -32,8 +37,11 @@ class MailboxReportsIT extends SeveralInstances {
   private static final String BOUNCES = "bounces@toko.example";
   private static final String CUSTOMER = "budi@example.com";
   private static final String OTHER_CUSTOMER = "sari@example.com";
+  private static final String REPEATED_BY_SUPPORT = "dewi@example.com";
+  private static final String REPEATED_BY_SETTING = "eka@example.com";
 
   @AutoClose private Postfix postfix;
+  @AutoClose private LossyRelay relay;
   @AutoClose private DovecotImap dovecot;
   private final GivenOrders orders = new GivenOrders();
   private ServiceClient operator;
@@ -43,12 +51,16 @@ class MailboxReportsIT extends SeveralInstances {
   void startService() throws IOException {
     postfix =
         Postfix.start(
-            List.of(BOUNCES, CUSTOMER, OTHER_CUSTOMER),
+            List.of(BOUNCES, CUSTOMER, OTHER_CUSTOMER, REPEATED_BY_SUPPORT, REPEATED_BY_SETTING),
+            "smtpd_tls_security_level = none",
+            "header_checks = regexp:{ {/^%s/ FILTER error:5.2.2 Mailbox full} }"
+                .formatted(LossyRelay.HEADER),
             "smtpd_reject_unlisted_recipient = no",
             "smtpd_sender_restrictions =",
             "virtual_alias_domains =",
             "virtual_alias_maps = inline:{ forwards@example.com=gone@home.example }");
     dovecot = DovecotImap.start(postfix, BOUNCES);
+    relay = new LossyRelay(postfix.port());
     TestKafka.shared().createTopic(topic, 1);
     operator =
         start(
@@ -61,7 +73,7 @@ class MailboxReportsIT extends SeveralInstances {
             "spring.ssl.bundle.pem.ca.truststore.certificate=file:" + postfix.certificate(),
             "notification.orders.url=" + orders.url(),
             "spring.mail.host=localhost",
-            "spring.mail.port=" + postfix.port(),
+            "spring.mail.port=" + relay.port(),
             "spring.mail.username=" + Postfix.USERNAME,
             "spring.mail.password=" + Postfix.PASSWORD,
             "spring.mail.properties.mail.smtp.from=" + BOUNCES);
@@ -90,6 +102,69 @@ class MailboxReportsIT extends SeveralInstances {
     assertThat(openDeadLettersOf(receipt)).isEmpty();
     eventually().until(() -> jdbc.sql("select from inbox").query().listOfRows().isEmpty());
     assertThat(postfix.emailsOf(CUSTOMER)).hasSize(1);
+  }
+
+  @Test
+  void bounceReturnsOnlyTheHeaders() throws IOException {
+    var email = GivenRequestedEmail.mime("reset@example.com");
+    orders.requested(email);
+    orders
+        .files()
+        .mime(email.eventId, "To: reset@example.com\r\nSubject: Reset\r\n\r\nvalid-link\r\n");
+    email.publishTo(OrderPaidRecords.to(topic));
+
+    awaitReport(email.eventId);
+
+    assertThat(postfix.emailsOf(BOUNCES))
+        .filteredOn(bounce -> bounce.contains(email.eventId.toString()))
+        .singleElement()
+        .asString()
+        .contains("Subject: Reset")
+        .doesNotContain("valid-link");
+  }
+
+  @ParameterizedTest
+  @CsvSource({REPEATED_BY_SUPPORT + ",", REPEATED_BY_SETTING + ", PT1S"})
+  void bounceOfOneOfTwoCopiesInvitesNoThird(String customer, @Nullable Duration retryUnknownAfter) {
+    UUID order = orders.paid();
+    RepeatPolicy repeats = instances.getFirst().getBean(RepeatPolicy.class);
+    ReflectionTestUtils.setField(repeats, "retryUnknownAfter", retryUnknownAfter);
+    var reading = (Lock) ReflectionTestUtils.getField(mailbox, "reading");
+    UUID receipt;
+    reading.lock(); // the repeat precedes the next poll
+    try {
+      relay.loseNextReply();
+      receipt = pay(order, customer);
+      if (retryUnknownAfter == null) {
+        eventually().until(() -> openDeadLettersOf(receipt).contains("OUTCOME_UNKNOWN"));
+        sendAgain(order, receipt, true).expect(200);
+      }
+      eventually().until(() -> postfix.emailsOf(customer).size() == 1);
+      awaitReport(receipt);
+    } finally {
+      reading.unlock();
+      ReflectionTestUtils.setField(repeats, "retryUnknownAfter", null);
+    }
+
+    JsonNode email = emailOf(order);
+    assertThat(email.required("situation").asString()).isEqualTo("MAILBOX_FULL");
+    assertThat(email.required("actions").toString()).contains("SEND_AGAIN");
+    assertThat(sendAgain(order, receipt, false).text()).contains("may-have-arrived");
+    assertThat(email.required("mayHaveArrived").asBoolean()).isTrue();
+    JsonNode bulk = operator.post("/dead-letters/replay", Map.of("orderId", order));
+    assertThat(bulk.required("refusals")).hasToString("{\"OUTCOME_UNKNOWN\":1}");
+    assertThat(openDeadLettersOf(receipt)).containsExactly("NOT_SENT_BY_PROVIDER");
+
+    jdbc.sql("update replay_request set at = at - interval '2 minutes'").update(); // a limit
+    sendAgain(order, receipt, true).expect(200);
+    assertThat(openDeadLettersOf(receipt)).isEmpty();
+  }
+
+  private ServiceClient.Response sendAgain(UUID order, UUID email, boolean acceptDuplicate) {
+    return operator.call(
+        "POST",
+        "/orders/" + order + "/emails/" + email + "/send-again",
+        Map.of("key", UUID.randomUUID(), "acceptDuplicate", acceptDuplicate));
   }
 
   @Test
