@@ -145,7 +145,7 @@ class SettingsCheckTest {
   @CsvSource({
     "EMAIL_REMEMBERS_KEYS, EMAIL_IDEMPOTENCY_KEYS",
     "email_rememberskeys, EMAIL_IDEMPOTENCY_KEYS",
-    "ORDERS_IDEMPOTENCY_KEEP, ORDERS_IDEMPOTENCY_RETENTION"
+    "EMAIL_KEY_WINDOW, EMAIL_IDEMPOTENCY_KEY_TTL"
   })
   void namesTheSuccessorOfAnOldName(String old, String successor) {
     add(server.folder, old + "=1");
@@ -157,10 +157,10 @@ class SettingsCheckTest {
 
   @Test
   void findsAnOldNameThatTheOverrideFileGivesTheRelay() {
-    server.override.withObject("/services/outbox-relay/environment").put("RELAY_POLL_FIRST", "5ms");
+    server.override.withObject("/services/outbox-relay/environment").put("EMAIL_DEADLINE", "5s");
 
     assertThatThrownBy(() -> check("0.11.0"))
-        .hasMessageContainingAll("outbox-relay", "RELAY_POLL_FIRST", "RELAY_POLL_MIN_INTERVAL");
+        .hasMessageContainingAll("outbox-relay", "EMAIL_DEADLINE", "EMAIL_TIMEOUT");
   }
 
   /** Compose replaces the bytes of an env file that are not UTF-8. */

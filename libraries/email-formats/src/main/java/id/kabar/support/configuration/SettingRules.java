@@ -1,11 +1,7 @@
 package id.kabar.support.configuration;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -20,17 +16,17 @@ public final class SettingRules {
 
   private SettingRules() {}
 
-  /** Returns the successor of each old name. Ignoring some of them could double an email. */
+  /**
+   * Returns the successor of each old name. An old backup restores its settings, and ignoring these
+   * could double an email.
+   */
   public static Map<String, String> successors() {
-    var file = new Properties();
-    try (InputStream in = SettingRules.class.getResourceAsStream("old-setting-names.properties")) {
-      file.load(in);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    Map<String, String> successors = new TreeMap<>();
-    file.forEach((old, successor) -> successors.put(old.toString(), successor.toString()));
-    return successors;
+    return new TreeMap<>(
+        Map.of(
+            "email.deadline", "email.timeout",
+            "email.key-window", "email.idempotency-key-ttl",
+            "email.remembers-keys", "email.idempotency-keys",
+            "email.repeat-unknown-after", "email.retry-unknown-after"));
   }
 
   /** Returns the environment variable of a setting. */

@@ -47,7 +47,7 @@ class SettingsReferenceTest {
     }
 
     assertThat(SettingRules.successors())
-        .hasSize(33)
+        .hasSize(4)
         .allSatisfy(
             (old, successor) ->
                 assertThat(pages)

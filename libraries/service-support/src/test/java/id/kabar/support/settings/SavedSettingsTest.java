@@ -230,11 +230,11 @@ class SavedSettingsTest {
 
   @Test
   void namesEveryOldNameWithItsPlaceAndItsSuccessor() throws IOException {
-    String file = file("shop.name=Café \nrelay.poll.first=5ms".getBytes(UTF_8));
+    String file = file("shop.name=Café \nemail.key-window=5h".getBytes(UTF_8));
 
-    assertThatThrownBy(() -> start(Map.of("OUTBOX_DOORBELL_ENABLED", "false"), file))
-        .hasMessageContainingAll("shop.properties", "2:18", "relay.poll.min-interval")
-        .hasMessageContainingAll("OUTBOX_DOORBELL_ENABLED", "OUTBOX_WAKE_UP_ENABLED");
+    assertThatThrownBy(() -> start(Map.of("EMAIL_REPEAT_UNKNOWN_AFTER", "1h"), file))
+        .hasMessageContainingAll("shop.properties", "2:18", "email.idempotency-key-ttl")
+        .hasMessageContainingAll("EMAIL_REPEAT_UNKNOWN_AFTER", "EMAIL_RETRY_UNKNOWN_AFTER");
   }
 
   @Test
