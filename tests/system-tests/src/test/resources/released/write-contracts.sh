@@ -16,7 +16,7 @@ git archive "$commit:docs/events" | tar -x -C "order-service/$released/$commit-e
 
 git show "$commit:docs/reference/cli.md" | awk '
   /^#/ { if (line) print line; line = sub(/^#+ kabar /, "") ? $0 : "" }
-  line && /^\| `-/ && match($0, /--[a-z0-9-]+/) { line = line " " substr($0, RSTART, RLENGTH) }
+  line && /^\| `-/ && match($0, /--[a-z0-9-]+(, --[a-z0-9-]+)*/) { names = substr($0, RSTART, RLENGTH); gsub(/,/, "", names); line = line " " names }
   line && sub(/^\[Common options[^ ]*/, "") { gsub(/[`,]/, ""); line = line $0 }
   END { if (line) print line }' >"tools/fault-testing/$released/$commit-commands.txt"
 

@@ -12,6 +12,8 @@ http() { curl --silent --show-error --fail-with-body "$@"; }
 operator() { http --user "operator:$(cat "$work/rel/operator-password")" "http://127.0.0.1:$1" "${@:2}"; }
 sql() { psql --no-psqlrc --tuples-only --no-align --command="$2" "postgresql://postgres:postgres@127.0.0.1:21432/$1"; }
 post() { http "$orders/$1" --json "$2" && echo; }
+as_root() { if ((EUID)); then sudo "$@"; else "$@"; fi; }
+mailbox_admin() { as_root doveadm -c "$mailbox/dovecot.conf" "$@"; }
 row() { sql shop "insert into kabar_outbox (type, payload) values ('$1', '$2')"; }
 
 # DATABASE NUMBER ROWS
@@ -84,12 +86,55 @@ age_order() {
     last_event_at = last_event_at $ago where order_number = 'R/aged1'"
 }
 
+# Dovecot requires root, and serves the mailbox as nobody.
+start_mailbox() {
+  chmod 777 "$mailbox"
+  cat >"$mailbox/dovecot.conf" <<END
+base_dir = $mailbox/run
+state_dir = $mailbox/state
+log_path = $mailbox/log
+listen = 127.0.0.1
+protocols = imap
+ssl = no
+mail_location = maildir:$mailbox/mail
+passdb {
+  driver = static
+  args = password=fixture
+}
+userdb {
+  driver = static
+  args = uid=65534 gid=65534
+}
+service imap-login {
+  inet_listener imap {
+    port = 14143
+  }
+}
+END
+  as_root dovecot -c "$mailbox/dovecot.conf"
+}
+
+# notification-service reads it within a minute.
+write_bounce() {
+  row payment "$(order bounced1)"
+  await_count shop 1 "kabar_outbox where order_number = 'R/bounced1' and outcome like 'sent %'"
+  local event
+  event=$(sql shop "select split_part(outcome, ' ', 2) from kabar_outbox where order_number = 'R/bounced1'")
+  printf '%s\r\n' 'From: MAILER-DAEMON@example.com' 'Content-Type: multipart/report; report-type=delivery-status; boundary=b' '' \
+    --b '' 'The email could not be delivered.' \
+    --b 'Content-Type: message/delivery-status' '' 'Reporting-MTA: dns; example.com' '' \
+    'Final-Recipient: rfc822; bounced1@example.com' 'Action: failed' 'Status: 5.1.1' 'Diagnostic-Code: smtp; 550 5.1.1 User unknown' \
+    --b 'Content-Type: text/rfc822-headers' '' 'To: bounced1@example.com' "X-Kabar-Event-Id: $event" '' \
+    --b-- | mailbox_admin save -u bounces
+  await_count notifications 1 "dead_letter where cause = 'BOUNCED'"
+}
+
 # Over SMTP, this fault is a 554 that names no cause. Without the accepted email in between, the third refusal would suspend sending.
 write_shared_refusal() {
   http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 403, "address": "^refused"}'
   pay refused1
   pay refused2
-  await_count notifications 6 dead_letter
+  await_count notifications 7 dead_letter
   row payment "$(order between1)"
   await_count shop 1 "kabar_outbox where order_number = 'R/between1' and outcome like 'sent %'"
   pay refused3
@@ -115,6 +160,18 @@ fill_inbox() {
   await_count shop 2 "kabar_outbox where type like 'kabar-%'"
   post emails "$(email secret1 'kind: "password-reset", secret: true, expiresAt: (now + 60 | todate), data: {resetUrl: "https://shop.example/1"}')"
   await_count notifications 18 inbox
+}
+
+# The release's own function makes four claims that expire at once, before any call to the provider. Its claim statement counts all but the last.
+write_expired_claims() {
+  pay crashed1
+  local order
+  order=$(sql orders "select id from orders where order_number = 'R/crashed1'")
+  await_count notifications 1 "inbox where order_id = '$order'"
+  for claim in 1 2 3 4; do
+    sql notifications "select event from claim_emails(array(select event_id from inbox where order_id = '$order'), 'crashed-$claim', '0 s', null)"
+  done
+  sql notifications "update inbox set expired_claims = 3, due_at = now() where order_id = '$order'"
 }
 
 # SERVICE MANAGEMENT_PORT API_PORT
@@ -148,18 +205,21 @@ fill_kafka_and_both_outboxes() {
   row email "$(mime mime4 'reference: "M/1"')"
 }
 
-work=$(mktemp -d)
-trap 'kabar down --wipe; rm -r "$work"' EXIT
+work=$(mktemp -d) mailbox=$(mktemp -d)
+trap 'kabar down --wipe; mailbox_admin stop; as_root rm -r "$work" "$mailbox"' EXIT
+start_mailbox
 up
 write_finished_emails
 write_old_failed_row
 age_order
 kabar down
-ORDERS_PERSONAL_DATA_RETENTION=730d up --email smtp
+ORDERS_PERSONAL_DATA_RETENTION=730d EMAIL_BOUNCES_URL=imap://127.0.0.1:14143 EMAIL_BOUNCES_USERNAME=bounces EMAIL_BOUNCES_PASSWORD=fixture up --email smtp
+write_bounce
 await_count orders 1 expired_address
 await_count orders 1 "orders where expired_emails is not null"
 write_shared_refusal
 fill_inbox
+write_expired_claims
 record_contracts order-service 15080 14080
 record_contracts outbox-relay 15081 15081
 record_contracts notification-service 15082 15082

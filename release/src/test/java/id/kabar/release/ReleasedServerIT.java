@@ -46,7 +46,8 @@ class ReleasedServerIT {
     }
   }
 
-  private static final Released LATEST = new Released("0.11.0", "8cfdbbd");
+  private static final Released LATEST = new Released("0.12.0", "665fdd1");
+  private static final Released BEFORE_SAFE_DEFAULTS = new Released("0.11.0", "8cfdbbd");
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
   static final List<Released> OLDER =
       List.of(
@@ -56,7 +57,8 @@ class ReleasedServerIT {
           new Released("0.6.0", "9aaf265"),
           new Released("0.7.0", "95fbc1c"),
           new Released("0.8.0", "b4995bc"),
-          new Released("0.10.0", "72706e0"));
+          new Released("0.10.0", "72706e0"),
+          BEFORE_SAFE_DEFAULTS);
 
   static final List<Released> RESTORED = List.of(OLDEST, LATEST);
 
@@ -90,12 +92,14 @@ class ReleasedServerIT {
   void upgradeKeepsTheDataAndSendsTheWaitingEmails() throws IOException {
     unpackFixtures(LATEST);
     givenReleasedServer();
-    assertUpgradeWaitsForTheLinesThatItPrints();
     assertUpgrades(LATEST);
   }
 
-  /** Afterwards, the folder has its own settings again. */
-  private void assertUpgradeWaitsForTheLinesThatItPrints() {
+  @Test
+  void upgradeOfOlderSettingsWaitsForTheLinesThatItPrints() {
+    sh("tar xpzf '%s-server.tar.gz'".formatted(BEFORE_SAFE_DEFAULTS.fixture()));
+    // The upgrade of the same folder may run meanwhile, under the fixture's name.
+    sh("sed -i.released 's/^COMPOSE_PROJECT_NAME=.*/&-refused/' .env");
     sh(OUTDATE_SETTINGS);
     String state = "cat .env compose.yaml; ls backups; docker compose ps --quiet | sort";
     String before = sh(state);
@@ -110,14 +114,15 @@ class ReleasedServerIT {
             "STARTTLS_REQUIRED=false",
             "EMAIL_HTTP_IDEMPOTENT_URL=https://mail.invalid");
     assertThat(sh(state)).isEqualTo(before);
-    sh("cp '%1$s'/server/*-service.env '%1$s/server/compose.override.yaml' .".formatted(original));
   }
 
   @Test
   @OnlyInProof(name = "one-server", coveredBy = "SettingsCheckTest")
   @Execution(ExecutionMode.SAME_THREAD) // all backups name the same ports
   void restoreOfAnOlderBackupGoesOnWithTheLinesThatItPrints() throws IOException {
-    Path backup = Files.copy(Path.of(LATEST.fixture() + "-backup.zip"), original.resolve("a.zip"));
+    Path backup =
+        Files.copy(
+            Path.of(BEFORE_SAFE_DEFAULTS.fixture() + "-backup.zip"), original.resolve("a.zip"));
     withSettings(backup, "SPRING_MAIL_USERNAME=toko\nSPRING_MAIL_PASSWORD=secret\n");
     String restore = "kabar restore --yes '%s'".formatted(backup);
 

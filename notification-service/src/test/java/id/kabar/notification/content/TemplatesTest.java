@@ -47,7 +47,9 @@ class TemplatesTest {
     "56b6b35, has shipped",
     "5c86e2f, has shipped (package SH-0031)",
     "20ffe7b, has shipped (package SH-0031)",
-    "33e5667, has shipped (package SH-0031)" // only the files that differ from those of 20ffe7b
+    // The later folders have only the files that have changed.
+    "33e5667, has shipped (package SH-0031)",
+    "665fdd1, has shipped (package SH-0031)"
   })
   void exportedFolderRendersAsBefore(String release, String shipped) {
     var content =

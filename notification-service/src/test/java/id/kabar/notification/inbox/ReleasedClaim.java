@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The claim statement of version 0.11.0, for a provider with idempotency keys. */
+/** The claim statement of version 0.12.0, for a provider with idempotency keys. */
 final class ReleasedClaim {
 
   private static final String SQL =
-      SqlFile.read(ReleasedClaim.class, "/released/8cfdbbd-claim.sql")
+      SqlFile.read(ReleasedClaim.class, "/released/665fdd1-claim.sql")
           .replaceAll(":large|:bulk|:secretsTurn", "false");
 
   private ReleasedClaim() {}
@@ -29,6 +29,7 @@ final class ReleasedClaim {
                 "maxSmallBytes",
                 204_800));
     List.of("limit", "window", "maxRedrives").forEach(name -> parameters.put(name, 1));
+    parameters.put("maxExpiries", 5);
     List.of("lifetime", "maxWait").forEach(name -> parameters.put(name, "1 hour"));
     List.of("fixedBytes", "keyWindows", "fallback").forEach(name -> parameters.put(name, "{}"));
     List.of("claim", "sendingThrough").forEach(name -> parameters.put(name, "smtp"));

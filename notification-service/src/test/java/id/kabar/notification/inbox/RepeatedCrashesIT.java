@@ -136,12 +136,14 @@ class RepeatedCrashesIT {
   }
 
   @Test
-  void previousVersionClaimsACountedEmailAndCountsNothing() {
+  void previousVersionContinuesTheCount() {
     crashWhileClaimed(4);
 
+    assertThat(ReleasedClaim.claimOne(store)).containsExactly("WAITS_AFTER_CRASHES");
+    store.run("update inbox set due_at = now()");
     assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED");
 
-    assertThat(store.texts("select expired_claims from inbox")).containsExactly("3");
+    assertThat(store.texts("select expired_claims from inbox")).containsExactly("4");
   }
 
   private void crashWhileClaimed(int times) {

@@ -214,6 +214,7 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf8cfdbbdOpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("8cfdbbd"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
       assertCompletesThePendingErasure(kabar);
@@ -223,6 +224,44 @@ class UpgradeIT {
           List.of(ERASURE, CORRECTION, ERASURE));
       assertExpiredOrderRecognizesItsCustomer(kabar);
     }
+  }
+
+  @Test
+  void dataOf665fdd1OpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("665fdd1"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      assertCompletesThePendingErasure(kabar);
+      assertThat(
+              database(kabar.stack(), "notifications")
+                  .sql("select expired_claims from inbox where order_id::text = ?")
+                  .param(order(kabar, "crashed1@example.com"))
+                  .query(Integer.class)
+                  .single())
+          .isEqualTo(3);
+      resumeAndAssertSharedRefusalAndExpiredAddress(
+          kabar,
+          Map.of(
+              "erased2", List.of(),
+              "aged1", List.of(),
+              "bounced1", List.of(),
+              "crashed1", List.of("Payment")),
+          List.of(ERASURE, CORRECTION, ERASURE));
+      assertExpiredOrderRecognizesItsCustomer(kabar);
+      assertBounceAwaitsSupport(kabar);
+    }
+  }
+
+  /** The release has read this bounce from a mailbox. */
+  private static void assertBounceAwaitsSupport(Kabar kabar) {
+    ServiceClient notifications = kabar.management(Kabar.NOTIFICATION);
+    String order = order(kabar, "bounced1@example.com");
+    JsonNode history = notifications.get("/orders/" + order);
+    assertThat(history.at("/emails/0/situation").asString()).isEqualTo("ADDRESS_UNKNOWN");
+    assertThat(history.toString()).contains("Returned by a mail server");
+    assertThat(
+            notifications
+                .get("/dead-letters?state=OPEN&orderId=" + order)
+                .findValuesAsString("cause"))
+        .containsExactly("BOUNCED");
   }
 
   /** Only the digest that the release has stored tells this order's customer from another. */
@@ -677,7 +716,7 @@ class UpgradeIT {
     for (String service : List.of(Kabar.ORDER_SERVICE, Kabar.RELAY, Kabar.NOTIFICATION)) {
       List<String> exported =
           kabar.metrics(service).map(line -> line.replaceAll("^# TYPE |[{ ].*", "")).toList();
-      assertThat(Files.readAllLines(RELEASED.resolve("8cfdbbd-" + service + "-metrics.txt")))
+      assertThat(Files.readAllLines(RELEASED.resolve("665fdd1-" + service + "-metrics.txt")))
           .filteredOn(metric -> !exported.contains(metric))
           .as("missing metrics of " + service)
           .isEmpty();

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code ReleasedServerIT} adds such lines to the folder and the backup of the last release. */
+/** {@code ReleasedServerIT} adds such lines to the folder and the backup of 0.11.0. */
 class SettingsCheckTest {
 
   private static final String LOGIN =

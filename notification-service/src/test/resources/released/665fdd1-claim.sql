@@ -20,15 +20,19 @@ with due as materialized (
         order by due_at at time zone 'UTC'
         limit :window
         for update skip locked) locked
+), suspect_in_flight as (
+    select from inbox i
+    where expired_claims >= 3 -- as in the index
+      and (select claim_is_live(claim_expires_at, cast(:lifetime as interval)) from processed_event where event_id = i.event_id)
 ), inspected as materialized (
-    select i.*, size.bytes, p.claim_expires_at, p.last_failed_at, p.unknown_since is not null as outcome_unknown,
+    select i.*, size.bytes, expiries, p.claim_expires_at, p.last_failed_at, p.unknown_since is not null as outcome_unknown,
            case when p.state in ('SENT', 'ERASED')
                     then 'DUPLICATE'
                 when claim_is_live(p.claim_expires_at, cast(:lifetime as interval))
                     then 'WAITS_FOR_OTHER_CLAIM'
                 when i.expires_at <= now()
                     then 'EXPIRED'
-                when not i.large and size.bytes > :maxSmallBytes
+                when not i.large and greatest(size.bytes, octet_length(i.payload)) > :maxSmallBytes
                     then 'TOO_LARGE_FOR_LANE'
                 when :mode = 'FALLBACK'
                      and needs_primary_provider(cast(:fallback as json), coalesce(i.file_size, i.fixed_size) is not null,
@@ -40,15 +44,24 @@ with due as materialized (
                 when waits_for_earlier_email(i.order_id, i.sequence, i.arrived, i.follows, i.copy_of is not null,
                                              i.since, cast(:maxWait as interval), :maxRedrives)
                     then 'WAITS_FOR_EARLIER_EMAIL'
+                -- One email of a batch may be crashing the service. From the second expiry, each is postponed once,
+                -- after which it is no longer due at the end of its claim. From the third, they are claimed one at a time.
+                when expiries >= 2 and expiries < :maxExpiries
+                     and (i.due_at = p.claim_expires_at
+                          or expiries >= 3 and (i.event_id <> (select event_id from due where expired_claims >= 2 limit 1)
+                                                or exists (table suspect_in_flight)))
+                    then 'WAITS_AFTER_CRASHES'
                 else 'READY'
            end as status
     from due i
     cross join lateral (select sum(part)::bigint from (values (file_size), (fixed_size), (message_size)) parts (part)) size (bytes)
     left join lateral (select * from processed_event where event_id = i.event_id for update) p on true
+    -- Its claims in a row that have ended without a result. The column lacks the latest, which this statement takes over.
+    cross join lateral (select case when p.state = 'SENDING' then i.expired_claims + 1 else 0 end) expired (expiries)
 ), probe as ( -- one probe at a time across all instances
     update provider
     set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
-    where case :mode when 'PROBE' then shut_until not between now() and now() + interval '6 minutes' -- later, the clock was set back
+    where case :mode when 'PROBE' then not pause_is_running(shut_until)
                      when 'UNTRIED_PROBE' then shut_until is not null and untried_probe_at <= now()
           end
       and exists (select from inspected where status = 'READY' and (:mode = 'PROBE' or last_failed_at is null))
@@ -66,10 +79,17 @@ with due as materialized (
 ), postponed as ( -- so that the next claim does not read them again
     update inbox i
     set due_at = (select case status when 'WAITS_FOR_OTHER_CLAIM' then claim_expires_at
+                                     when 'WAITS_AFTER_CRASHES' then now() + cast(:lifetime as interval) * (expiries - 1)
+                                         * ((hashtext(event_id::text || now()) & 1023) / 1024.0) -- random, but repeatable in tests
                                      else now() + least(greatest((now() - since) / 8, interval '200 ms'), interval '15 s')
                          end
                   from inspected where event_id = i.event_id)
     where event_id = any(array(select event_id from inspected where status not in ('READY', 'TOO_LARGE_FOR_LANE', 'DUPLICATE')))
+), counted as (
+    update inbox i
+    set expired_claims = (select expiries from ready where event_id = i.event_id)
+    where event_id = any(array(select event_id from ready where expiries <> expired_claims))
+    returning event_id
 ), moved as (
     update inbox
     set large = true
@@ -79,13 +99,14 @@ with due as materialized (
     where event_id = any(array(select event_id from inspected where status = 'DUPLICATE'))
 )
 (select 'CLAIMED' as status, event_id, order_id, payload, headers, failures, reported as replayed, copy_of, bytes as attachment_bytes, secret,
-        unknown_since, unknown_provider, unknown_attempts, sender_form, former_bodies,
+        expiries, unknown_since, unknown_provider, unknown_attempts, sender_form,
         (extract(epoch from now() - unknown_since) * 1000)::bigint as unknown_millis,
         idempotency_key_is_valid(unknown_since, unknown_provider, cast(:keyWindows as json)) as key_valid
  from ready
  -- The function writes the claims to the ledger, and returns the unknown outcomes from before them.
- join claim_emails(array(select event_id from ready), :claim, cast(:lifetime as interval), nullif(:sendingThrough, ''),
-                   older_version => false) c
+ -- It updates the same inbox rows as "counted", so its argument makes that update run first.
+ join claim_emails(array(select event_id from ready where expiries = expired_claims union all table counted),
+                   :claim, cast(:lifetime as interval), nullif(:sendingThrough, '')) c
    on c.event = event_id
  order by turn)
 union all
