@@ -15,7 +15,6 @@ import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.SqlFile;
 import id.kabar.support.digest.Sha256;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +50,6 @@ class Erasures {
       SqlFile.read(Erasures.class, "dead-letters-of-erased-orders.sql");
   private static final String CLOSE_REFUSED = SqlFile.read(Erasures.class, "close-refused.sql");
   private static final String BLANK_REASONS = SqlFile.read(Erasures.class, "blank-reasons.sql");
-  private static final String WITH_REASONS =
-      SqlFile.read(Erasures.class, "erased-orders-with-reasons.sql");
 
   private static final UUID LOWEST_ID = new UUID(0, 0);
 
@@ -87,10 +84,7 @@ class Erasures {
   Counts erase(ErasedCustomer customer, Set<UUID> events) {
     orders.addErased(customer.orders());
     orders.refresh();
-    List<UUID> erasedEarlier =
-        statements.query(WITH_REASONS, Map.of(), (row, _) -> row.getObject(1, UUID.class));
-    blankReasons(
-        Stream.of(customer.orders(), events, erasedEarlier).flatMap(Collection::stream).toList());
+    blankReasons(Stream.concat(customer.orders().stream(), events.stream()).toList());
     Predicate<Stored<?>> theirs = row -> customer.isIn(row.payload(), row.order());
     Consumer<Stored<UUID>> fromWaiting = eraser(customer, data::eraseWaiting, this::eraseWaiting);
     Consumer<Stored<Long>> fromDeadLetter =

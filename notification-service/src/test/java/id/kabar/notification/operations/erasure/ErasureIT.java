@@ -9,6 +9,7 @@ import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.store.GivenRefusals;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.serviceclient.ServiceClient.Response;
+import id.kabar.support.database.SqlFile;
 import id.kabar.support.digest.Sha256;
 import id.kabar.testservers.Database;
 import java.time.Duration;
@@ -414,7 +415,7 @@ class ErasureIT extends RunningService {
   }
 
   @Test
-  void reasonsThatAnOlderVersionsErasureHasKeptAreBlankedByAnyErasure() {
+  void migrationBlanksTheReasonsThatAnOlderVersionsErasureHasKept() {
     database.execute(
         """
         insert into corrected_order (order_id, erased) values ('%1$s', true), ('%2$s', true);
@@ -431,8 +432,12 @@ class ErasureIT extends RunningService {
         select 'support', 'DISCARD', id, 1, 'long since erased' from closed
         """
             .formatted(UUID.randomUUID(), UUID.randomUUID()));
+    GivenErasures.reapply(service);
+    assertThat(database.columnsWith("long since erased"))
+        .contains("resend.reason", "dead_letter_audit.reason");
 
-    erase();
+    database.execute(SqlFile.read(ErasureIT.class, "/db/migration/V610__erase_kept_reasons.sql"));
+    GivenErasures.reapply(service);
 
     assertThat(database.columnsWith("long since erased")).isEmpty();
   }
