@@ -207,7 +207,6 @@ CREATE TABLE processed_event (
     confirmed_by text,
     warnings text,
     sender_form text DEFAULT 'OWN' NOT NULL,
-    former_bodies boolean DEFAULT false NOT NULL,
     sender_replaced boolean DEFAULT false NOT NULL,
     CONSTRAINT processed_event_claimed
         CHECK (((state = 'SENDING') = ((owner IS NOT NULL) AND (claim_expires_at IS NOT NULL)))),
@@ -263,18 +262,6 @@ end $$;
 create function claim_emails(events uuid[], claim text, lifetime interval, sending_through text)
     returns table (event uuid, unknown_since timestamptz, unknown_provider text, unknown_attempts bigint, sender_form text)
     language plpgsql as $$
-begin
-    return query
-    select c.event, c.unknown_since, c.unknown_provider, c.unknown_attempts, c.sender_form
-    from claim_emails(events, claim, lifetime, sending_through, false) c;
-end $$;
-
--- The body of the function above. Version 0.11.0 calls it directly, passes false as older_version, and is the only
--- reader of former_bodies, which marks an unknown outcome that version 0.5.0 left.
-create function claim_emails(events uuid[], claim text, lifetime interval, sending_through text, older_version boolean)
-    returns table (event uuid, unknown_since timestamptz, unknown_provider text, unknown_attempts bigint,
-                   sender_form text, former_bodies boolean)
-    language plpgsql as $$
 #variable_conflict use_column
 declare
     earlier processed_event[] := array(select p from processed_event p where event_id = any(events) for update);
@@ -286,10 +273,10 @@ begin
     with claimed as (
         insert into processed_event as e
             (event_id, order_id, state, owner, claim_expires_at, attempts, unsent_claim, unknown_since, unknown_provider,
-             type, sequence, follows, copy_of, paid_at, received_at, origin_partition, origin_offset, origin_at, former_bodies)
+             type, sequence, follows, copy_of, paid_at, received_at, origin_partition, origin_offset, origin_at)
         select event_id, order_id, 'SENDING', claim, now() + lifetime, 1, case when sending_through is null then claim end,
                case when sending_through is not null then now() end, sending_through,
-               type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at, older_version
+               type, sequence, follows, copy_of, occurred_at, since, origin_partition, origin_offset, origin_at
         from inbox
         where event_id = any(events) and (event_id <> all(known) or event_id = any(taken_over))
         on conflict (event_id) do update
@@ -305,9 +292,6 @@ begin
                                when (select max(at) from attempt where event_id = e.event_id) > now() - interval '1 minute' then e.sender_form
                                else 'OWN'
                           end,
-            former_bodies = case when e.unknown_since is null then older_version
-                                 else e.former_bodies or (older_version and e.attempts = 0) -- a restore left no attempt
-                            end,
             order_id = excluded.order_id, -- changes if order-service lost the order and it was reported again
             type = coalesce(e.type, excluded.type),
             sequence = coalesce(e.sequence, excluded.sequence),
@@ -318,7 +302,7 @@ begin
             origin_offset = excluded.origin_offset,
             origin_at = excluded.origin_at
         where e.event_id = any(taken_over) -- not a row that another transaction has just inserted
-        returning event_id, sender_form, former_bodies
+        returning event_id, sender_form
     ), held as (
         update inbox
         set due_at = now() + lifetime, job_id = null
@@ -328,7 +312,7 @@ begin
            case when p.unknown_since is not null then (
                select count(*) from attempt where event_id = c.event_id and outcome_unknown and at >= p.unknown_since)
            end,
-           c.sender_form, c.former_bodies
+           c.sender_form
     from claimed c
     left join unnest(earlier) p using (event_id);
 end $$;
@@ -1327,14 +1311,12 @@ CREATE TRIGGER queue_erasure AFTER INSERT OR UPDATE ON corrected_order FOR EACH 
     EXECUTE FUNCTION queue_new_erasure();
 
 -- One row: the revision of corrected_order, its cursor into order-service's list, and the database server on which it
--- was last complete. orders_restored_at is the restore of orders that the cursor follows. Only version 0.11.0 uses
--- next_since.
+-- was last complete. orders_restored_at is the restore of orders that the cursor follows.
 CREATE TABLE corrected_order_state (
     only_row boolean DEFAULT true NOT NULL,
     revision bigint DEFAULT 0 NOT NULL,
     created_at timestamptz DEFAULT now() NOT NULL,
     completed_on text,
-    next_since timestamptz,
     orders_restored_at timestamptz,
     next_cursor uuid DEFAULT '00000000-0000-0000-0000-000000000000'::uuid NOT NULL,
     CONSTRAINT corrected_order_state_only_row CHECK (only_row)

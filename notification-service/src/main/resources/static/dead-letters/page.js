@@ -159,21 +159,10 @@ async function bulkFilter() {
   return wanted.copies ? { ...wanted, copies: wanted.copies === 'true' } : wanted;
 }
 
-/**
- * Only a count that names its dead letters can limit the action to them.
- * @param {string} action
- * @param {object} wanted
- */
-async function count(action, wanted) {
-  const dry = await request('POST', `/dead-letters/${action}`, { ...wanted, dryRun: true });
-  if (!dry.counted) throw new Error('An older version of Kabar has responded. Try again after the upgrade.');
-  return dry;
-}
-
 byId('replay-all').addEventListener('click', async () => {
   try {
     const wanted = await bulkFilter();
-    const dry = await count('replay', wanted);
+    const dry = await request('POST', '/dead-letters/replay', { ...wanted, dryRun: true });
     confirmAction({
       title: 'Replay these dead letters?',
       text: `${dry.replayed.toLocaleString()} of ${plural(dry.matched, 'open dead letter')} ${filterInWords(wanted)} will be replayed`
@@ -192,7 +181,7 @@ byId('replay-all').addEventListener('click', async () => {
 byId('discard-all').addEventListener('click', async () => {
   try {
     const wanted = await bulkFilter();
-    const dry = await count('discard', wanted);
+    const dry = await request('POST', '/dead-letters/discard', { ...wanted, dryRun: true });
     confirmAction({
       title: 'Discard these dead letters?',
       text: `${plural(dry.discarded, 'open dead letter')} ${filterInWords(wanted)} will be discarded. Their emails will not be sent.`,

@@ -29,6 +29,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class ReleasedDatabasesIT {
 
+  /** V172 writes due_at instead of settled_at, and V609 drops the others. */
+  private static final Map<String, String> OBSOLETE_COLUMNS =
+      Map.of(
+          "replay_item", "settled_at",
+          "processed_event", "former_bodies",
+          "corrected_order_state", "next_since");
+
   static List<Path> archives() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("src/test/resources/released"))) {
       return files.filter(file -> file.toString().endsWith(".tar.xz")).sorted().toList();
@@ -145,7 +152,7 @@ class ReleasedDatabasesIT {
 
   /** Without null values, which a migration may fill. */
   private static List<String> rowsOf(Database database, String table) {
-    String obsolete = table.equals("replay_item") ? "settled_at" : ""; // V172 writes due_at instead
+    String obsolete = OBSOLETE_COLUMNS.getOrDefault(table, "");
     return database.texts(
         "select jsonb_strip_nulls(to_jsonb(t)) - '%s' from %s t".formatted(obsolete, table));
   }

@@ -352,16 +352,6 @@ class OperatorCommandsTest {
     }
   }
 
-  @Test
-  void discardsNothingIfTheServiceCannotBindItsCount() throws IOException {
-    try (var deployment = new FakeDeployment("{\"matched\":3}")) {
-      CommandRun run = deployment.kabar("dead-letters", "--discard=test");
-
-      assertThat(run.code()).isEqualTo(1);
-      assertThat(deployment.requests()).allMatch(request -> request.contains("dryRun"));
-    }
-  }
-
   @ParameterizedTest
   @CsvSource({
     "REPLAYED, Dead letter 7 is queued for sending.",

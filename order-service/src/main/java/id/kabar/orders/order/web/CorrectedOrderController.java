@@ -10,7 +10,6 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -39,10 +38,6 @@ class CorrectedOrderController {
               description =
                   "The events of those orders before the erasure, and of those emails without an order")
           List<UUID> erasedEventIds,
-      @Schema(
-              description =
-                  "The current time. notification-service 0.11.0 requires it; continue with `nextCursor`")
-          Instant next,
       @Schema(description = "Whether `limit` ended the list early") boolean more,
       @Schema(description = "The current state of the listed orders' addresses")
           List<AddressState> addresses,
@@ -68,12 +63,10 @@ class CorrectedOrderController {
 
   private final AddressChanges changes;
   private final RecoveryState recovery;
-  private final Clock clock;
 
-  CorrectedOrderController(AddressChanges changes, RecoveryState recovery, Clock clock) {
+  CorrectedOrderController(AddressChanges changes, RecoveryState recovery) {
     this.recovery = recovery;
     this.changes = changes;
-    this.clock = clock;
   }
 
   @Operation(
@@ -87,20 +80,11 @@ class CorrectedOrderController {
                   "The previous `nextCursor`. Without it, or with the nil UUID, the list starts at its beginning.")
           @RequestParam(required = false)
           @Nullable UUID cursor,
-      @Parameter(deprecated = true, description = "Ignored with `cursor`, and rejected without it.")
-          @RequestParam(required = false)
-          @Nullable Instant since,
       @Parameter(description = "Ends the list after this many changes.")
           @RequestParam(required = false)
           @Nullable Integer limit) {
     if (limit != null && limit < 1) {
       throw new InvalidRequest(List.of(new InvalidField("limit", "must be at least 1")));
-    }
-    if (since != null && cursor == null) {
-      throw new InvalidRequest(
-          List.of(
-              new InvalidField(
-                  "since", "is not supported; pass the previous nextCursor as cursor")));
     }
     boolean recovering = recovery.lacksChanges(); // first, so that the page has what was repeated
     AddressChanges.Page page = changes.page(cursor, limit);
@@ -109,7 +93,6 @@ class CorrectedOrderController {
         page.eventIds(),
         page.erasedOrderIds(),
         page.erasedEventIds(),
-        clock.instant(),
         page.more(),
         changes.statesOf(
             Stream.concat(page.orderIds().stream(), page.erasedOrderIds().stream()).toList()),

@@ -10,8 +10,6 @@ import id.kabar.orders.WholeService;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -19,9 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
@@ -86,25 +81,9 @@ class AddressChangesIT {
     assertThat(all.text("nextCursor")).isEqualTo(cursor);
   }
 
-  @ParameterizedTest
-  @CsvSource({"since=2002-01-01T00:00:00Z, since", "limit=0, limit"})
-  void rejectsATimeWithoutACursorAndAnEmptyPage(String query, String field) {
-    assertThat(shop.get("/corrected-orders?" + query).fieldsAtFault()).containsExactly(field);
-  }
-
-  /** It sends 1970 at first and after a restore, and otherwise the previous {@code next}. */
-  @ParameterizedTest
-  @ValueSource(strings = {"1970-01-01T00:00:00Z", "2100-01-01T00:00:00.123456Z"})
-  void previousReleaseSendsATimeWithItsCursorAndGetsTheNextOne(String since) {
-    correct("right@example.com");
-
-    for (String start : List.of(BEGINNING, cursor)) {
-      Response page = after(start + "&since=" + since + "&limit=100000");
-
-      assertThat(listed(page, "orderIds")).contains(order);
-      assertThat(Instant.parse(page.text("next")))
-          .isAfter(Instant.now().minus(Duration.ofHours(1)));
-    }
+  @Test
+  void rejectsAnEmptyPage() {
+    assertThat(shop.get("/corrected-orders?limit=0").fieldsAtFault()).containsExactly("limit");
   }
 
   @Test

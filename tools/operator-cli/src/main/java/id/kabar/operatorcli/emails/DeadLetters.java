@@ -76,11 +76,7 @@ public final class DeadLetters implements Callable<Integer> {
       JsonNode selected = null;
       if (reason != null) { // spares the emails that fail after the count
         selected = service.post(PATH + "/discard", request().put("dryRun", true));
-        filter.until = until(selected).orElse(null);
-        if (filter.until == null) {
-          Terminal.error("Nothing was discarded, because --discard needs Kabar 0.12.0.");
-          return 1;
-        }
+        filter.until = Instant.parse(selected.requiredAt("/counted/until").asString());
       }
       Map<String, Long> causes = causes(service);
       long open = causes.values().stream().mapToLong(Long::longValue).sum();
