@@ -87,7 +87,7 @@ export function correctAddress(order, email) {
   confirmAction({
     title: 'Correct the customer’s address', label: order.dataExpiredAt ? 'Correct' : 'Correct and send', to: 'required', reason: 'optional',
     text: order.dataExpiredAt ? 'Later emails of this order go to this address. Earlier emails are not sent again, because their data has expired.'
-        : 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one. All later emails go there too.',
+        : 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one, unless a copy may have arrived. All later emails go there too.',
     run: async ({ reason, to }) => {
       const after = await postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });
       if (corrections(after) === corrections(order) && after.emails.length === order.emails.length) {

@@ -23,9 +23,8 @@ public enum Refusal {
           + " force the replay with a reason, or discard it."),
   OUTCOME_UNKNOWN(
       "An earlier attempt may have been accepted, and the provider would not detect a duplicate:"
-          + " the customer could get a second email. Check the provider's log, then record"
-          + " that it arrived, or force the replay with a reason. If it has bounced although another copy arrived,"
-          + " discard the dead letter."),
+          + " the customer could get a second email. Check the provider's log. If no copy has arrived,"
+          + " force the replay with a reason. Otherwise record that it arrived or, after a bounce, discard the dead letter."),
   /** Occurs only in replay jobs of version 0.1.0. */
   ORIGIN_UNKNOWN("The dead letter did not come from the topic that it was replayed to.");
 

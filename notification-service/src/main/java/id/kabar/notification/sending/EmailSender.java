@@ -77,11 +77,13 @@ class EmailSender {
     if (withheld.isPresent()) { // an earlier attempt may have been accepted
       return Outcomes.withheld(withheld.get());
     }
-    if (email.unknown() != null && !email.unknown().keyValid()) {
-      results.markRepeatedInDoubt(email.eventId());
-    }
     return switch (preparer.prepare(email, route, draft)) {
-      case Ready ready -> calls.send(email, ready, route);
+      case Ready ready -> {
+        if (email.unknown() != null && !email.unknown().keyValid()) {
+          results.markRepeatedInDoubt(email.eventId());
+        }
+        yield calls.send(email, ready, route);
+      }
       case Ended(Outcome outcome) -> outcome;
     };
   }

@@ -63,8 +63,8 @@ record Advice(String summary, List<EmailAction> actions) {
                 ? "; send it again, or if the address is wrong, correct it in the shop and request a new email there instead."
                 : "; a private message goes to no other address, so correct a wrong one in the shop and request a new email there.");
       }
-      if (!email.mayHaveFailedAtFormerAddress()) {
-        return failure + ".";
+      if (!email.mayHaveFailedAtFormerAddress() || email.risksDuplicate()) {
+        return failure + (email.risksDuplicate() ? ", but another copy may have arrived." : ".");
       }
       return email.wasCorrectedSince()
           ? "It did not reach the old address, and has not been sent to the corrected one yet."
@@ -91,7 +91,7 @@ record Advice(String summary, List<EmailAction> actions) {
               : "It was not sent, because a correction of the address failed or was lost; enter the right address, even if it is the same.";
       case REPLACED -> replaced(email);
       case DISCARDED ->
-          email.mayHaveArrived()
+          email.risksDuplicate()
               ? "It may have arrived, and an operator decided not to send it again."
               : email
                   .discardedRejection()

@@ -52,6 +52,7 @@ public class MailboxReports {
 
   private volatile Position position = Position.START;
   private Instant readUntil;
+  private Instant retryUntil = Instant.EPOCH;
   private String ledgerServer = "";
   private boolean skipped;
   private volatile Instant polledAt = Instant.EPOCH;
@@ -151,14 +152,19 @@ public class MailboxReports {
             readUntil.minus(LOOK_BACK),
             report -> report.ifPresentOrElse(this::add, unused::increment));
     if (!skipped) {
-      if (!next.passedOver().isEmpty() && !next.passedOver().equals(passedOver())) {
-        log.warn(
-            "Passed over the unreadable messages with the UIDs {} in the mailbox of bounces",
-            next.passedOver());
-      }
-      position = next;
-      readUntil = start;
+      advanceTo(next, start);
       ledgerServer = server;
+    }
+  }
+
+  private void advanceTo(Position next, Instant pollStart) {
+    if (!passedOver().containsAll(next.passedOver())) {
+      log.warn("Passed over the unreadable messages {} in the mailbox of bounces", next.passedOver());
+      retryUntil = pollStart.plus(LOOK_BACK);
+    }
+    position = pollStart.isAfter(retryUntil) ? next.withoutRetries() : next;
+    if (passedOver().isEmpty()) { // otherwise a message could become too old for its retries
+      readUntil = pollStart;
     }
   }
 

@@ -99,7 +99,7 @@ class MailboxPollsIT {
     UUID locked = lock(bounceArrives());
     UUID later = bounceArrives();
 
-    pollAfter(MINUTE);
+    pollAfter(Duration.ofDays(10)); // the three days count from the failure, not from the arrival
     UUID latest = bounceArrives();
     pollAfter(MINUTE);
 
@@ -117,7 +117,7 @@ class MailboxPollsIT {
   }
 
   @Test
-  void stopsRetryingAMessageThatIsDeletedOrOld() throws IOException {
+  void stopsRetryingAMessageWhenItIsDeletedOrAfterThreeDays() throws IOException {
     UUID deleted = lock(bounceArrives());
     lock(bounceArrives());
     pollAfter(MINUTE);
@@ -125,10 +125,8 @@ class MailboxPollsIT {
 
     Files.delete(fileOf(deleted));
     pollAfter(Duration.ofDays(3));
-    pollAfter(MINUTE);
     assertThat(finding().toString()).contains("UIDs [2]");
 
-    pollAfter(Duration.ofDays(3));
     pollAfter(MINUTE);
     assertThat(reports.problem()).isEmpty();
   }

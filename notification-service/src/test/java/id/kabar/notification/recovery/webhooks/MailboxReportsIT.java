@@ -148,6 +148,7 @@ class MailboxReportsIT extends SeveralInstances {
 
     JsonNode email = emailOf(order);
     assertThat(email.required("situation").asString()).isEqualTo("MAILBOX_FULL");
+    assertThat(email.required("summary").asString()).endsWith("mailbox is full, but another copy may have arrived.");
     assertThat(email.required("actions").toString()).contains("SEND_AGAIN");
     assertThat(sendAgain(order, receipt, false).text()).contains("may-have-arrived");
     assertThat(email.required("mayHaveArrived").asBoolean()).isTrue();
@@ -155,9 +156,11 @@ class MailboxReportsIT extends SeveralInstances {
     assertThat(bulk.required("refusals")).hasToString("{\"OUTCOME_UNKNOWN\":1}");
     assertThat(openDeadLettersOf(receipt)).containsExactly("NOT_SENT_BY_PROVIDER");
 
-    jdbc.sql("update replay_request set at = at - interval '2 minutes'").update(); // a limit
+    // An email can be sent again only once a minute.
+    jdbc.sql("update replay_request set at = at - interval '2 minutes'").update();
     sendAgain(order, receipt, true).expect(200);
     assertThat(openDeadLettersOf(receipt)).isEmpty();
+    eventually().until(() -> postfix.emailsOf(customer).size() == 2);
   }
 
   private ServiceClient.Response sendAgain(UUID order, UUID email, boolean acceptDuplicate) {

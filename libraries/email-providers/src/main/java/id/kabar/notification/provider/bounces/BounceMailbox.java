@@ -47,6 +47,10 @@ public class BounceMailbox {
   public record Position(long uidValidity, long uid, List<Long> passedOver) {
     public static final Position START = new Position(-1, 0, List.of());
 
+    public Position withoutRetries() {
+      return new Position(uidValidity, uid, List.of());
+    }
+
     private long firstUnread() {
       return passedOver.isEmpty() ? uid + 1 : passedOver.getFirst();
     }

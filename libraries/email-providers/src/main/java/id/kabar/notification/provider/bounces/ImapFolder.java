@@ -96,7 +96,9 @@ final class ImapFolder implements AutoCloseable {
       sections.addAll(fetchTogether(uids, section, maxBytes));
     } catch (MessagingException e) {
       log.debug("Failed to fetch the messages with the UIDs {}: {}", uids, e.getMessage());
-      reconnect(); // Dovecot ends the session
+      if (!folder.isOpen()) { // Dovecot ends the session, whereas other servers only refuse
+        reconnect();
+      }
     }
     List<Long> missing = new ArrayList<>(uids);
     sections.forEach(each -> missing.remove(Long.valueOf(each.uid())));
