@@ -20,17 +20,19 @@ final class DataVariables {
 
   static void add(EventData event, Map<String, Object> variables) {
     JsonNode data = merged(event.raw("data"), event.raw("details").path("data"));
-    List<Object> address = PostalAddress.lines(data.path("deliveryAddress"));
+    var address = new PostalAddress(data.path("deliveryAddress"));
+    boolean hasAddress = !address.lines().isEmpty();
     List<String> instructions = instructions(data.path("paymentInstructions"));
     variables.put("data", plain(data));
     variables.put("paymentMethod", paymentMethod(data.path("paymentMethod")));
     variables.put("invoiceUrl", new EventData(data).url("invoiceUrl"));
-    variables.put("addressLines", address);
+    variables.put("addressLines", address.lines());
     variables.put(
         "hasAddress",
-        PostalAddress.warning(data.path("deliveryAddress"))
-            .<Object>map(warning -> new Doubtful(!address.isEmpty(), warning))
-            .orElse(!address.isEmpty()));
+        address
+            .warning()
+            .<Object>map(warning -> new Doubtful(hasAddress, warning))
+            .orElse(hasAddress));
     variables.put("instructionLines", instructions);
     variables.put("hasInstructions", !instructions.isEmpty());
   }

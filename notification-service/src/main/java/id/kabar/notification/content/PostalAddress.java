@@ -86,42 +86,59 @@ final class PostalAddress {
     }
   }
 
-  private PostalAddress() {}
+  private final JsonNode address;
+  private final List<Object> printedLines = new ArrayList<>();
+  private final List<String> unknownParts = new ArrayList<>();
+  private boolean hadLink;
+
+  PostalAddress(JsonNode address) {
+    this.address = address;
+    add(address);
+  }
 
   /** Each line is text without links, or a {@link Country}. */
-  static List<Object> lines(JsonNode address) {
-    if (address.isArray()) {
-      return address.valueStream().flatMap(each -> lines(each).stream()).toList();
-    }
-    List<Object> lines = new ArrayList<>(KnownFields.lines(address));
-    if (address.isObject()) {
-      lines.addAll(ofObject(address, fieldsOf(address)));
-    }
-    lines.replaceAll(line -> line instanceof String text ? TypedLinks.removeFrom(text) : line);
-    lines.removeIf(""::equals);
-    return lines;
+  List<Object> lines() {
+    return printedLines;
   }
 
   /** Describes what the printed address may lack. */
-  static Optional<String> warning(JsonNode address) {
-    if (lacksStreet(address)) {
-      return Optional.of(
-          "data.deliveryAddress has no known street field; send it as a list of lines");
+  Optional<String> warning() {
+    String link = hadLink ? "The email omits a link in data.deliveryAddress" : "";
+    return Optional.of(joined(". ", missingParts(), link)).filter(not(String::isEmpty));
+  }
+
+  private void add(JsonNode part) {
+    if (part.isArray()) {
+      part.forEach(this::add);
+    } else if (part.isObject()) {
+      KnownFields fields = fieldsOf(part);
+      ofObject(part, fields).forEach(this::addLine);
+      fields.unused(LIKE_PART).forEach(unknownParts::add);
+    } else {
+      KnownFields.lines(part).forEach(this::addLine);
     }
-    return unknownParts(address)
+  }
+
+  private void addLine(Object line) {
+    if (line instanceof String text) {
+      hadLink |= TypedLinks.occurIn(text);
+      line = TypedLinks.breakHosts(TypedLinks.removeFrom(text));
+    }
+    if (!line.equals("")) {
+      printedLines.add(line);
+    }
+  }
+
+  private String missingParts() {
+    if (lacksStreet(address)) {
+      return "data.deliveryAddress has no known street field; send it as a list of lines";
+    }
+    return unknownParts.stream()
         .limit(MAX_NAMED_PARTS)
         .map("data.deliveryAddress."::concat)
         .reduce((names, name) -> names + ", " + name)
-        .map(names -> "The email omits " + names + "; send the address as a list of lines");
-  }
-
-  private static Stream<String> unknownParts(JsonNode address) {
-    if (!address.isObject()) {
-      return address.valueStream().flatMap(PostalAddress::unknownParts);
-    }
-    KnownFields fields = fieldsOf(address);
-    ofObject(address, fields); // requests every known field
-    return fields.unused(LIKE_PART);
+        .map(names -> "The email omits " + names + "; send the address as a list of lines")
+        .orElse("");
   }
 
   /** Whether an object has content, but no street under a known name. */
@@ -138,7 +155,7 @@ final class PostalAddress {
     return new KnownFields(address, "name", "address");
   }
 
-  private static List<Object> ofObject(JsonNode address, KnownFields fields) {
+  private List<Object> ofObject(JsonNode address, KnownFields fields) {
     var countryObject = new KnownFields(address.path("country"));
     // In Google's addresses, regionCode is the country. In Magento's, it is the state.
     boolean ofGoogle = !fields.text("locality addresslines").isEmpty();
@@ -159,7 +176,7 @@ final class PostalAddress {
     String postcode = fields.text("postalcode postcode zip zipcode kodepos");
     String first = fields.text("firstname givenname");
     String last = fields.text("lastname familyname surname");
-    String name = fields.text("fullname recipientname recipient name");
+    String name = fields.text("fullname recipientname receivername recipient name");
     String company = unlessLink(fields.text("company companyname organization"));
     String district =
         fields.text("district suburb dependentlocality kecamatan cityarea sublocality");
@@ -203,8 +220,10 @@ final class PostalAddress {
   }
 
   /** A name that contains a link is no name, so none of it is printed. */
-  private static String unlessLink(String name) {
-    return TypedLinks.occurIn(name) ? "" : name;
+  private String unlessLink(String name) {
+    boolean hasLink = TypedLinks.occurIn(name);
+    hadLink |= hasLink;
+    return hasLink ? "" : name;
   }
 
   /** Of an ISO 3166-2 code such as US-TX, an address has only the letters after the country. */

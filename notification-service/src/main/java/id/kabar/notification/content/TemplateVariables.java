@@ -44,7 +44,10 @@ final class TemplateVariables {
     variables.put("orderNumber", number);
     variables.put("orderReference", number.isEmpty() ? orderId : number);
     variables.put(
-        "customerName", name.length() > MAX_NAME_LENGTH || TypedLinks.occurIn(name) ? "" : name);
+        "customerName",
+        name.length() > MAX_NAME_LENGTH || TypedLinks.occurIn(name)
+            ? ""
+            : TypedLinks.breakHosts(name));
     AmountVariables.add(event, variables);
     return variables;
   }

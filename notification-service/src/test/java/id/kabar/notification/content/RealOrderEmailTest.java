@@ -223,7 +223,11 @@ class RealOrderEmailTest {
           {'street': 'Way 1', 'line3': 'Apt 5', 'apartment': 'Apt 5'} | Way 1/Apt 5
           {'company': 'Win at https://prize.example', 'city': 'Ulm'} | Ulm
           {'name': 'Win at https://prize.example', 'line1': 'Weg 1 www.prize.example'} | Weg 1
-          {'firstName': 'Win at', 'lastName': 'prize.example/c', 'city': 'Ulm'} | Ulm
+          {'firstName': 'Win at', 'lastName': 'www.prize.example', 'city': 'Ulm'} | Ulm
+          {'receiverName': 'Sari', 'line1': 'Jl. Melati 5'} | Sari/Jl. Melati 5
+          {'receiver_name': '王伟', 'city': '上海市', 'line1': '南京路1号'} | 上海市南京路1号/王伟
+          {'receiverName': 'Win at www.prize.example', 'city': 'Ulm'} | Ulm
+          ['Ulmhttps://prize.example', '渋谷区www.prize.example'] | Ulm/渋谷区
           {'line1': '神宮前1', 'city': '渋谷区https://prize.example/c'} | 渋谷区神宮前1
           ['https://prize.example', 'Ulm'] | Ulm
           {'lat': 1.5, 'lng': 2.5} |
@@ -233,14 +237,14 @@ class RealOrderEmailTest {
     assertThat(
             String.join(
                 "/",
-                PostalAddress.lines(JsonMapper.shared().readTree(address.replace('\'', '"')))
-                    .stream()
-                    .map(
-                        line ->
-                            line instanceof PostalAddress.Country it
-                                ? it.nameIn(Locale.ENGLISH)
-                                : (String) line)
-                    .toList()))
+                new PostalAddress(JsonMapper.shared().readTree(address.replace('\'', '"')))
+                    .lines().stream()
+                        .map(
+                            line ->
+                                line instanceof PostalAddress.Country it
+                                    ? it.nameIn(Locale.ENGLISH)
+                                    : (String) line)
+                        .toList()))
         .isEqualTo(requireNonNullElse(lines, ""));
   }
 
@@ -343,27 +347,11 @@ class RealOrderEmailTest {
   @ValueSource(
       strings = {
         "https://prize.example/c?u=7",
-        "https:prize.example",
-        "PRIZE.RU/WIN",
-        "Prize.De/c",
-        "win.page/c",
-        "приз.рф/получить",
-        "prize.xn--p1ai/c",
-        "prize.com?7",
-        "prize.com./c",
-        "t.co/c",
-        "163.cn/c",
-        "PRIZE.STORE/claim?u=7",
-        "prize.no/c",
         "HTTP://PRIZE.EXAMPLE",
         "ftp://prize.example",
+        "tg://resolve?domain=prize",
         "www.prize.example",
-        "prize.example/c",
-        "prize.example?u=7",
-        "prize.example:8080/c",
-        "PRIZE.COM/c",
-        "p.ly/c",
-        "203.0.113.7/c"
+        "WWW.приз.рф/получить"
       })
   void leavesOutANameWithALinkAndTheLinkInAnAddress(String link) {
     String order =
@@ -376,34 +364,93 @@ class RealOrderEmailTest {
         .allSatisfy(body -> assertThat(body).contains("Weg 1 Ulm").doesNotContain("Dear", "won"));
   }
 
+  /** A caret stands for the zero-width non-joiner. */
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "Lale sok.^no:5/2 Kadıköy",
+        "h.^no:12/3",
+        "komp.^permata/blok b2",
+        "Example.^com Ltd",
+        "Jl.^Melati/Gg.^Mawar",
+        "Meier GmbH u. Co.^KG/Lager",
+        "c/o St.^John",
+        "Musterstr.1.^og/links",
+        "Rua A qd.12.^lt/5",
+        "Hauptstr. 5/2.^Top/14",
+        "Awww.^Nice",
+        "IS.^GD/x",
+        "Prize.^Today/c",
+        "t.^co/c",
+        "163.^cn/c",
+        "win.^prize.^example:8080/c",
+        "https:prize.^example",
+        "prize.^xn--p1ai/c",
+        "prize.^com?7",
+        "prize.^com./c",
+        "приз.^рф/получить",
+        "ПРИЗ.^РФ",
+        "i❤.^ws prize_.^com",
+        "cafe\u0301.^fr",
+        "prize\u200b.^com",
+        "prize。^com prize．^com prize｡^com",
+        "203.0.113.^7/c",
+        "No.203.0.113.^7.",
+        "203。0．113｡^7",
+        "ani.^sari@prize.^example/c",
+        "ani@prize.^example:8080/c",
+        "ani@example.com,prize.^example",
+        "prize.^example/ani@example.com",
+        "prize.^example@home",
+        "ani.sari+shop@mail.example.com.",
+        "ani@www.example.com",
         "J.R. Smith",
-        "Example.com Ltd",
         "RT.03/RW.05",
-        "Jl.Melati/Gg.Mawar",
-        "jl.melati/gg.mawar",
-        "Meier GmbH u. Co.KG/Lager",
-        "c/o St.John",
-        "Musterstr.1.og/links",
-        "Jl.Mawar.rt/rw 03/05",
-        "Rua A qd.12.lt/5",
-        "Flat.No/5",
-        "H.no/12-3-45",
-        "Hauptstr. 5/2.Top/14",
-        "Siemens.AG/Werk 2",
-        "Jl.Melati.Gg/Lorong 3",
-        "Calle Mayor 5, 3.iz/da",
-        "Meier GmbH u.Co/Lager",
         "ул.Ленина/пр.Мира",
-        "Awww.Nice"
+        "12.03.2027 01.23.45.67.89"
       })
-  void keepsTextThatOnlyResemblesALink(String text) {
-    String order = "{'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s'}}".formatted(text);
+  void keepsAllOtherTextAndSeparatesTheDotsOfAPossibleHost(String marked) {
+    String order =
+        "{'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s'}}"
+            .formatted(marked.replace("^", ""));
 
-    assertThat(CONTENT.email("receipt", order).text())
-        .contains("Dear " + text + ",", "  " + text + "\n");
+    Email email = CONTENT.email("receipt", order);
+
+    assertThat(email.text().replace('\u200c', '^'))
+        .contains("Dear " + marked + ",", "  " + marked + "\n");
+    assertThat(email.html().replace('\u200c', '^')).contains(">" + marked + "<");
+  }
+
+  @Test
+  void separatesNoDotsOutsideTheNameAndTheAddress() {
+    String order =
+        "{'items': [{'name': 'Node.js', 'quantity': 1, 'unitAmount': 1}], 'data': {'paymentMethod': 'Pay.nl'}}";
+
+    assertThat(CONTENT.email("receipt", order).text()).contains("Node.js", "Pay.nl");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'Weg 1\\nwww.prize.example'                                          | 1
+          ['https://prize.example']                                            | 1
+          {'address': {'line1': 'Weg 1', 'line2': 'https://prize.example'}}    | 1
+          {'name': 'www.prize.example', 'line1': 'Weg 1', 'floor': 2}          | 1
+          {'line1': 'Weg 1', 'mapUrl': 'https://maps.example/1'}               | 0
+          'Lale sok.no:5/2'                                                    | 0
+          """)
+  void warnsOfALinkOnlyIfTheAddressLosesIt(String address, int count) {
+    var warnings = new RenderWarnings();
+
+    warnings.during(
+        () -> CONTENT.email("shipment", "{'data': {'deliveryAddress': " + address + "}}"));
+
+    assertThat(warnings.list())
+        .hasSize(count)
+        .allMatch(it -> it.contains("a link") && !it.contains("prize"));
   }
 
   @ParameterizedTest
@@ -428,6 +475,8 @@ class RealOrderEmailTest {
   @ParameterizedTest
   @CsvSource({
     "CHF, 1715, -2",
+    "CHF, 1715, -4",
+    "USD, 1715, -4",
     "NZD, 1720, 5",
     "IDR, 1230000, -4500",
     "DKK, 1750, -24",

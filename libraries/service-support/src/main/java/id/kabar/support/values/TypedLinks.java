@@ -1,42 +1,42 @@
 package id.kabar.support.values;
 
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Finds links in a name or an address. Anyone can order for a stranger's email address, and could
- * otherwise have the shop mail a link to that stranger.
+ * Keeps links out of a name or an address. Anyone can order for a stranger's email address, and
+ * could otherwise have the shop mail a link to that stranger.
+ *
+ * <p>The patterns read a word only from its first character, which keeps the time linear.
  */
 public final class TypedLinks {
 
-  private static final String COUNTRY =
-      String.join("|", Locale.getISOCountries()).toLowerCase(Locale.ROOT) + "|uk|eu|su|ac";
+  private static final String SCHEME = "(?i:https?)|(?<!\\p{Alnum})\\p{Alnum}++(?<!(?i:https?))";
+  private static final String WWW = "(?<![\\p{IsLatin}\\d@])(?i:www)\\.[\\p{L}\\d]";
 
-  /** Leaves out abbreviations, such as {@code Jl.Melati}, {@code Co.KG} and {@code 2.og}. */
-  private static final String END_OF_HOST =
-      String.join(
-          "|",
-          "(?:\\p{L}|[\\p{L}\\d]\\d)\\.(?:" + COUNTRY + ")",
-          "[\\p{L}\\d-]{4}\\.(?:[a-z]{3,24}|xn--[a-z\\d]{1,20})",
-          "\\.(?iu:com|net|org|info|biz|app|dev|top|xyz|shop|site|link|page|click|online"
-              + "|store|live|win|icu|vip|club|fun|space|website|tech|example|io|ly|me|cc|cn|de|ru|tk|uk|рф)",
-          "\\d\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
-
-  /** After a host's end: a number of a house, lot or flat, as in {@code H.no/12}. */
-  private static final String NUMBER = "(?<=\\.(?i:no|nr|lt|top))/\\d";
-
-  private static final String IN_HOST = "[\\p{IsLatin}\\p{IsCyrillic}\\w.-]";
-
-  /**
-   * A scheme, www, or a host with a path or a query; a host alone may be a company's name. A host
-   * is read only from its first character, which keeps the time linear.
-   */
+  /** Only what is certainly a link: a host with a path also looks like {@code sok.no:5/2}. */
   private static final Pattern LINK =
       Pattern.compile(
-          "(?:(?i:https?:|(?:ftp)?://)|(?<![a-zA-Z])(?i:www)\\.[\\p{L}\\d]"
-              + "|(?<!%1$s)%1$s++(?=[:/?])(?<=(?:%2$s)\\.?)(?!%3$s)(?::\\d{1,5})?(?:/|\\?\\w))"
-                  .formatted(IN_HOST, END_OF_HOST, NUMBER)
+          "(?:(?:%s)?://|%s)".formatted(SCHEME, WWW)
               + "[^\\s\\p{Z}\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsHangul}]*+");
+
+  /** With a slash after it, the part before the {@code @} would be the user name in a URL. */
+  private static final String EMAIL_ADDRESS =
+      "(?<![%1$s._+'])[%1$s._+']++@[%1$s]++(?:\\.[%1$s]++)++(?<=\\p{L}{2})(?![.:\\d]*+/)"
+          .formatted("\\p{IsLatin}\\p{IsCyrillic}\\d\\-");
+
+  private static final String DOT = "[.。．｡]";
+
+  /** A host can also end in an accent, an emoji or an invisible character. */
+  private static final String DOT_IN_HOST =
+      "[\\p{L}\\p{M}\\p{N}\\p{So}\\p{Cf}_]" + DOT + "(?=[a-zA-Z]{2}|(?iu:рф))";
+
+  private static final String UP_TO_LAST_DOT_OF_IPV4 =
+      "(?<!\\d%1$s?)(?:\\d{1,3}%1$s){3}(?=\\d{1,3}+(?!%1$s?\\d))".formatted(DOT);
+
+  private static final Pattern POSSIBLE_HOST =
+      Pattern.compile("(%s)|%s|%s".formatted(EMAIL_ADDRESS, DOT_IN_HOST, UP_TO_LAST_DOT_OF_IPV4));
+
+  private static final String ZERO_WIDTH_NON_JOINER = "\u200c";
 
   private TypedLinks() {}
 
@@ -47,5 +47,12 @@ public final class TypedLinks {
   /** Returns a line without its links, and without the spaces that they leave. */
   public static String removeFrom(String line) {
     return occurIn(line) ? LINK.matcher(line).replaceAll("").replaceAll(" +", " ").strip() : line;
+  }
+
+  /** Returns text that looks the same, but in which a mail client finds no host to link. */
+  public static String breakHosts(String text) {
+    return POSSIBLE_HOST
+        .matcher(text)
+        .replaceAll(found -> found.group(1) == null ? "$0" + ZERO_WIDTH_NON_JOINER : "$0");
   }
 }
