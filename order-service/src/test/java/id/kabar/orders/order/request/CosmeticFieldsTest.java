@@ -53,30 +53,24 @@ class CosmeticFieldsTest {
     assertThat(warnings(body).toString()).contains("link").doesNotContain("prize");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "'Weg 1\\nwww.prize.example'",
-        "['Weg 1', 'prize.example/c']",
-        "{'address': {'line2': 'https://prize.example'}}"
-      })
-  void addressWithALinkIsStoredWithAWarning(String address) {
-    String data = "'data': {'deliveryAddress': " + address + "}";
+  @Test
+  void addressIsStoredWithItsLinks() {
+    String data = "'data': {'deliveryAddress': {'line1': 'Weg 1', 'map': 'https://maps.example'}}";
 
-    assertThat(receipt(order(1, data)).data().toString()).contains("prize.example");
-    assertThat(warnings(order(1, data))).containsOnlyKeys("data");
-    assertThat(Requests.warnings("{'reference': 'a', " + data + "}", ShipOrder.class))
-        .containsOnlyKeys("data");
+    assertThat(receipt(order(1, data)).data().toString()).contains("https://maps.example");
+    assertThat(warnings(order(1, data))).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"J.R. Smith", "Example.com Ltd", "RT.03/RW.05"})
+  @ValueSource(strings = {"J.R. Smith", "Example.com Ltd", "RT.03/RW.05", "Lale sok.no:5/2"})
   void textThatOnlyResemblesALinkCausesNoWarning(String text) {
     String fields =
         "'customerName': '%1$s', 'data': {'deliveryAddress': '%1$s', 'invoiceUrl': 'https://s.example/1'}"
             .formatted(text);
 
     assertThat(warnings(order(1, fields))).isEmpty();
+    assertThat(Requests.read(order(1, fields), PlaceOrder.class).customerName())
+        .isEqualTo(new CustomerName(text));
   }
 
   @Test
