@@ -10,7 +10,8 @@ import java.util.stream.LongStream;
 /**
  * The largest difference between a total and its parts that rounding explains. A shop rounds both
  * the net and the gross amount of a unit or a line, so each may be off by one step, and any other
- * amount by half a step. The total may also be rounded for a payment in cash.
+ * amount by half a step. The total may instead be rounded for a payment in cash, which some shops
+ * always do in one direction.
  */
 final class Rounding {
 
@@ -25,7 +26,8 @@ final class Rounding {
 
   /** Returns whether rounding the items, the total and the charges can cause the difference. */
   boolean explains(BigInteger difference, long total, LongStream charges) {
-    long halves = Math.max(steps.of(total), steps.ofCash(total)) + charges.map(steps::of).sum();
+    long belowCashStep = steps.ofCash(total) - 1;
+    long halves = Math.max(steps.of(total), 2 * belowCashStep) + charges.map(steps::of).sum();
     BigDecimal max = BigDecimal.valueOf(halves).divide(BigDecimal.TWO);
     for (Item item : items) {
       max = max.add(BigDecimal.valueOf(steps.of(item.amount().longValue())));

@@ -33,7 +33,7 @@ public record RoundingSteps(Currency currency) {
   public long ofCash(long total) {
     long step =
         switch (currency.getCurrencyCode()) {
-          case "AUD", "BRL", "CAD", "CHF", "EUR", "MYR", "SGD" -> 5;
+          case "AUD", "BRL", "CAD", "CHF", "EUR", "MYR", "SGD", "USD" -> 5;
           case "CLP", "HKD", "ILS", "KRW", "NZD", "ZAR" -> 10;
           case "THB" -> 25;
           case "DKK" -> 50;

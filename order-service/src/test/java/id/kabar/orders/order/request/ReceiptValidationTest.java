@@ -134,8 +134,39 @@ class ReceiptValidationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"CHF, 1719, 1715", "CHF, 1718, 1716", "GBP, 1717, 1715", "DKK, 1780, 1750"})
-  void cashRoundingExplainsOnlyHalfAStepOfARoundTotal(String currency, long line, long total) {
+  @CsvSource({
+    "CHF, 1719, 1715, false",
+    "CHF, 1716, 1720, false",
+    "USD, 1717, 1715, false",
+    "USD, 1719, 1715, false",
+    "CHF, 1720, 1715, false", // the line may be one cent too high
+    "NZD, 1719, 1710, true",
+    "DKK, 1799, 1750, true",
+    "IDR, 1239900, 1230000, true"
+  })
+  void acceptsATotalThatIsAlwaysRoundedDownOrUpForCash(
+      String currency, long line, long total, boolean warns) {
+    String body =
+        order(
+            total,
+            "'currency': '%s', 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': %s}]"
+                .formatted(currency, line));
+
+    assertThat(Requests.read(body, PlaceOrder.class).toNewOrder().receipt().roundingAmount())
+        .isEqualTo(total - line);
+    assertThat(Requests.warnings(body, PlaceOrder.class).containsKey("totalAmount"))
+        .isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CHF, 1721, 1715",
+    "CHF, 1718, 1716",
+    "USD, 1709, 1715",
+    "GBP, 1717, 1715",
+    "DKK, 1801, 1750"
+  })
+  void cashRoundingExplainsLessThanOneStepOfARoundTotal(String currency, long line, long total) {
     String parts =
         "'currency': '%s', 'items': [{'name': 'a', 'quantity': 1, 'lineAmount': %s}]"
             .formatted(currency, line);
