@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -25,6 +26,8 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.stereotype.Component;
@@ -33,10 +36,12 @@ import org.springframework.stereotype.Component;
 @Component
 class TopicAdmin implements DisposableBean {
 
+  private static final Logger log = LoggerFactory.getLogger(TopicAdmin.class);
+
   private static final int TIMEOUT_MILLIS = 5_000;
 
   /** Stands for unlimited retention. */
-  private static final Duration FOREVER = Duration.ofDays(100 * 365L);
+  static final Duration FOREVER = Duration.ofDays(100 * 365L);
 
   private final Admin admin;
 
@@ -77,15 +82,28 @@ class TopicAdmin implements DisposableBean {
 
   Duration retention(String name) {
     var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
-    String millis =
-        await(admin.describeConfigs(List.of(topic)).all())
-            .values()
-            .iterator()
-            .next()
-            .get(TopicConfig.RETENTION_MS_CONFIG)
-            .value();
-    Duration retention = Duration.ofMillis(Long.parseLong(millis));
-    return retention.isNegative() || retention.compareTo(FOREVER) > 0 ? FOREVER : retention;
+    Config config = await(admin.describeConfigs(List.of(topic)).all()).values().iterator().next();
+    return duration(config, TopicConfig.RETENTION_MS_CONFIG);
+  }
+
+  /** Omits the topics whose settings Kafka does not return. One timeout covers all of them. */
+  Map<String, Config> readableConfigs(Collection<String> names) {
+    var topics = names.stream().map(it -> new ConfigResource(ConfigResource.Type.TOPIC, it));
+    Map<String, Config> configs = new HashMap<>();
+    for (var response : admin.describeConfigs(topics.toList()).values().entrySet()) {
+      String topic = response.getKey().name();
+      try {
+        configs.put(topic, await(response.getValue()));
+      } catch (KafkaException e) {
+        log.info("Failed to read the settings of topic {}: {}", topic, e.toString());
+      }
+    }
+    return configs;
+  }
+
+  static Duration duration(Config config, String setting) {
+    Duration value = Duration.ofMillis(Long.parseLong(config.get(setting).value()));
+    return value.isNegative() || value.compareTo(FOREVER) > 0 ? FOREVER : value;
   }
 
   Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which) {

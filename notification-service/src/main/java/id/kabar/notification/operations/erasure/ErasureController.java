@@ -1,13 +1,12 @@
 package id.kabar.notification.operations.erasure;
 
 import id.kabar.notification.event.Addresses;
-import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.notification.kafka.TopicRetentions;
 import id.kabar.notification.web.Problems;
 import id.kabar.support.addresses.StoredAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -29,9 +28,6 @@ class ErasureController {
 
   private static final Logger log = LoggerFactory.getLogger(ErasureController.class);
 
-  /** Kafka deletes only whole segments, and by default closes one after this time. */
-  private static final Duration SEGMENT_TIME = Duration.ofDays(7);
-
   /**
    * The customer.
    *
@@ -50,19 +46,23 @@ class ErasureController {
    * What was erased, and what remains in Kafka.
    *
    * @param matched whether any waiting email or dead letter was the customer's
-   * @param keptInTopicsUntil by topic; assumes the retention of notification.topics, and Kafka's
-   *     default segment.ms
+   * @param keptInTopicsUntil by topic; a date in 100 years if the retention is unlimited
+   * @param topicRetentions by topic, what its date is based on
    */
   record ErasureResult(
-      int waiting, int letters, boolean matched, Map<String, Instant> keptInTopicsUntil) {}
+      int waiting,
+      int letters,
+      boolean matched,
+      Map<String, Instant> keptInTopicsUntil,
+      Map<String, TopicRetentions.Basis> topicRetentions) {}
 
   private final Erasures erasures;
-  private final NotificationSettings settings;
+  private final TopicRetentions retentions;
   private final Clock clock;
 
-  ErasureController(Erasures erasures, NotificationSettings settings, Clock clock) {
+  ErasureController(Erasures erasures, TopicRetentions retentions, Clock clock) {
     this.erasures = erasures;
-    this.settings = settings;
+    this.retentions = retentions;
     this.clock = clock;
   }
 
@@ -87,17 +87,19 @@ class ErasureController {
         operator.getName(),
         erased.waiting(),
         erased.deadLetters());
-    Instant segmentEnd = clock.instant().truncatedTo(ChronoUnit.SECONDS).plus(SEGMENT_TIME);
-    NotificationSettings.Topics topics = settings.topics();
+    Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     Map<String, Instant> keptUntil = new LinkedHashMap<>();
-    keptUntil.put(topics.orderPaid(), segmentEnd.plus(topics.retention()));
-    keptUntil.put(topics.orderEvents(), segmentEnd.plus(topics.retention()));
-    keptUntil.put(topics.deadLetters(), segmentEnd.plus(topics.deadLetterRetention()));
+    Map<String, TopicRetentions.Basis> bases = new LinkedHashMap<>();
+    for (var topic : retentions.byTopic().entrySet()) {
+      keptUntil.put(topic.getKey(), now.plus(topic.getValue().value()));
+      bases.put(topic.getKey(), topic.getValue().basis());
+    }
     return new ErasureResult(
         erased.waiting(),
         erased.deadLetters(),
         erased.waiting() + erased.deadLetters() > 0,
-        keptUntil);
+        keptUntil,
+        bases);
   }
 
   private static Set<UUID> ids(String field, @Nullable List<UUID> ids) {

@@ -40,6 +40,8 @@ public final class GivenKafka {
         kafka,
         "consumerProgress",
         progress,
+        "topicRetentions",
+        mock(TopicRetentions.class, withSettings().stubOnly()),
         "eventTopics",
         topics);
   }

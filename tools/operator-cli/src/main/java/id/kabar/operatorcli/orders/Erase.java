@@ -169,14 +169,27 @@ public final class Erase implements Callable<Integer> {
     if (keys > 0) {
       Terminal.info("  keys, references and order numbers with the address: %s, permanently", keys);
     }
-    for (var topic : result.at("/notificationService/keptInTopicsUntil").properties()) {
-      Terminal.info("  Kafka, %s: until %s", topic.getKey(), topic.getValue().asString());
-    }
-    Terminal.info("  the email provider, backups and your own logs: according to their retention");
+    printTopics(result.path("notificationService"));
     Terminal.info(
-        "These dates assume that the topics have the retention of notification.topics, and Kafka's default segment.ms of 7 days.");
+        "  the email provider, the mailbox of bounces, backups and your own logs: according to their retention");
     Terminal.info(
         "If the customer has just paid, an email may be in flight: repeat this command in a minute.");
+  }
+
+  private static void printTopics(JsonNode notifications) {
+    for (var topic : notifications.path("keptInTopicsUntil").properties()) {
+      String until = "until " + topic.getValue().asString();
+      Terminal.info(
+          "  Kafka, %s: %s",
+          topic.getKey(),
+          switch (notifications.path("topicRetentions").path(topic.getKey()).asString("")) {
+            case "CHECKED" -> until;
+            case "UNLIMITED" -> "indefinitely, because the topic has no time limit";
+            default ->
+                until
+                    + ", if the topic has the retention in notification.topics and Kafka's default segment.ms (not checked)";
+          });
+    }
   }
 
   private static void printCounts(JsonNode orders, JsonNode notifications) {
