@@ -3,6 +3,7 @@ package id.kabar.operatorcli.deployment;
 import static java.util.Comparator.comparingInt;
 import static java.util.function.Predicate.not;
 
+import id.kabar.operatorcli.output.JsonText;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
@@ -17,7 +18,6 @@ import picocli.CommandLine.Help.Ansi.Style;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
     name = "doctor",
@@ -38,6 +38,9 @@ public final class Doctor implements Callable<Integer> {
           "ERROR",
           "The disk of the data folder is full, which stops PostgreSQL and Kafka.",
           "Free space on it, then run `./kabar down` and `./kabar up -d` with the same options.");
+
+  /** The errors of these checks cause those of others, such as a stuck outbox. */
+  private static final Set<String> CAUSES = Set.of("disk", "connection", "database", "topics");
 
   /** The errors of these checks delay no email. */
   private static final Set<String> NO_DELAY = Set.of("backup", "alerts", "operators", "outcomes");
@@ -71,8 +74,7 @@ public final class Doctor implements Callable<Integer> {
     }
     Report report = new Report(count(findings, "ERROR"), count(findings, "WARNING"), findings);
     if (json) {
-      Terminal.info(
-          JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
+      Terminal.info(JsonText.of(report));
     } else {
       printSummary(findings);
       Terminal.title("Errors: %s, warnings: %s.", report.errors(), report.warnings());
@@ -103,6 +105,9 @@ public final class Doctor implements Callable<Integer> {
   private static int rank(Finding finding) {
     if (!finding.severity().equals("ERROR")) {
       return isFlow(finding) ? 3 : 4;
+    }
+    if (CAUSES.contains(finding.check())) {
+      return -1;
     }
     return NO_DELAY.contains(finding.check()) ? 2 : isFlow(finding) ? 1 : 0;
   }

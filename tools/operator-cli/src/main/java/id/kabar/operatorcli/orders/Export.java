@@ -1,14 +1,19 @@
 package id.kabar.operatorcli.orders;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.DeploymentOption;
+import id.kabar.operatorcli.output.JsonText;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -42,7 +47,7 @@ public final class Export implements Callable<Integer> {
       var compressed = new GZIPOutputStream(Channels.newOutputStream(file));
       ExportDocument.Counts counts = new ExportDocument(deployment, address).writeTo(compressed);
       compressed.finish();
-      new GZIPInputStream(Channels.newInputStream(file.position(0))).transferTo(System.out);
+      print(new GZIPInputStream(Channels.newInputStream(file.position(0))));
       if (System.out.checkError()) {
         throw new IOException("standard output is closed or its disk is full");
       }
@@ -53,6 +58,17 @@ public final class Export implements Callable<Integer> {
     } catch (IOException | JacksonIOException e) {
       throw new ServerFailed("The export could not be written: " + e.getMessage(), e);
     }
+  }
+
+  /** Writes UTF-8 in every locale. */
+  private static void print(InputStream document) throws IOException {
+    var in = new InputStreamReader(document, UTF_8);
+    var out = new OutputStreamWriter(System.out, UTF_8);
+    char[] part = new char[8192];
+    for (int length = in.read(part); length >= 0; length = in.read(part)) {
+      out.write(JsonText.escaped(new String(part, 0, length)));
+    }
+    out.flush();
   }
 
   private static void summarize(ExportDocument.Counts counts) {

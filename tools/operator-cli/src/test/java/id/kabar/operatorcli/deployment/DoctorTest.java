@@ -116,6 +116,10 @@ class DoctorTest {
           alerts:ERROR flow:ERROR,                Fix: flow
           flow:ERROR order-service:ERROR,         Fix: order-service
           alerts:ERROR flow:ERROR provider:ERROR, Fix: provider
+          outbox:ERROR topics:ERROR,              Fix: topics
+          listeners:ERROR topics:ERROR,           Fix: topics
+          bounces:ERROR database:ERROR,           Fix: database
+          outbox:ERROR topics:WARNING,            Fix: outbox
           provider:OK,                            Not checked.
           """)
   void endsWithTheFlowAndTheFirstThingToFix(String findings, String last) throws IOException {

@@ -198,7 +198,33 @@ class EraseTest {
       assertThat(deployment.kabar("erase", "--address", "a@example.com", "--dry-run").output())
           .contains("21 orders and 1 requested email", "order 100%s", "and 1 more");
       assertThat(deployment.kabar("erase", "--address", "a@example.com").output())
-          .contains("order 100%s", "2, permanently", "until 2030-01-15", "segment.ms of 7 days");
+          .contains("order 100%s", "2, permanently", "until 2030-01-15", "mailbox of bounces");
+    }
+  }
+
+  @Test
+  void namesAnAssumptionOnlyForATopicWhoseSettingsAreUnknown() throws IOException {
+    String response =
+        """
+        {"orders": 1, "addresses": [], "orderIds": [],
+         "keptInTopicsUntil": {"a": "2030-01-15", "b": "2030-02-15", "c": "2130-01-01"},
+         "topicRetentions": {"a": "CHECKED", "b": "ASSUMED", "c": "UNLIMITED"}}
+        """;
+    try (var deployment = new FakeDeployment(response)) {
+      assertThat(deployment.kabar("erase", "--address", "a@example.com").output().lines())
+          .contains("  Kafka, a: until 2030-01-15")
+          .anyMatch(line -> line.startsWith("  Kafka, b: until 2030-02-15, if the topic has"))
+          .anyMatch(line -> line.startsWith("  Kafka, c: indefinitely"));
+    }
+  }
+
+  @Test
+  void jsonEscapesControlAndDirectionCharacters() throws IOException {
+    String response = "{\"unfinished\": [{\"orderNumber\": \"1\u009b\u202e\"}]}";
+    try (var deployment = new FakeDeployment(response)) {
+      var result = deployment.kabar("erase", "--address", "a@example.com", "--dry-run", "--json");
+
+      assertThat(result.output()).contains("1\\u009B\\u202E");
     }
   }
 

@@ -69,6 +69,22 @@ class ExportTest {
     assertThat(run.errors()).contains("Check the spelling");
   }
 
+  @Test
+  void escapesControlAndDirectionCharacters() throws IOException {
+    String text = "\u001b\u007f\u009b\u061c\u200e\u200f\u2028\u202e\u2066\n";
+    String literal = JsonMapper.shared().writeValueAsString(text);
+    String page =
+        "{'entries': [{'emails': [], 'data': {%s: %s, 'kept': 'ë👩\u200d💻'}}], 'notIncluded': 0, 'next': null}"
+            .formatted(literal, literal);
+
+    CommandRun run = export(it -> it.contains("orders") ? page : respond(it));
+
+    String escaped = "\"\\u001B\\u007F\\u009B\\u061C\\u200E\\u200F\\u2028\\u202E\\u2066\\n\"";
+    assertThat(run.output()).contains(escaped + " : " + escaped, "ë👩\u200d💻");
+    assertThat(JsonMapper.shared().readTree(run.output()).at("/orders/0/data").get(text).asString())
+        .isEqualTo(text);
+  }
+
   private static String respond(String request) {
     if (request.contains("events")) {
       int events = request.split("internal", -1).length - 1;
