@@ -40,7 +40,7 @@ class PollFailures {
     add(listener, describe(failure), failure);
   }
 
-  /** The container logs and retries these itself, without calling the error handler. */
+  /** The container retries these itself, without calling the error handler. */
   @EventListener
   void onAccessDenied(ConsumerRetryAuthEvent event) {
     add(

@@ -9,6 +9,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -58,7 +59,8 @@ public class Topics {
       failing.remove(topic);
     } catch (KafkaException e) {
       if (failing.put(topic, e) == null) {
-        log.warn("Failed to check Kafka topic {}; retrying: {}", topic, e.toString());
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
+        log.warn("Failed to check Kafka topic {}; retrying: {}", topic, cause.toString());
       }
     }
   }

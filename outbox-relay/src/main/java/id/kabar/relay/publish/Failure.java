@@ -17,11 +17,13 @@ import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Why an event was not confirmed, and so what becomes of it.
@@ -50,6 +52,9 @@ record Failure(Kind kind, String reason) {
       case UnpublishableEvent unpublishable -> unpublishable.failure();
       case RecordTooLargeException _, RecordBatchTooLargeException _ ->
           park("Too large for its topic; raise max.message.bytes: " + reason(cause));
+      case SslAuthenticationException _ -> // its own message is always the same
+          outage(
+              reason(cause) + ": " + NestedExceptionUtils.getMostSpecificCause(cause).getMessage());
       default -> new Failure(kind(cause), reason(cause));
     };
   }

@@ -21,6 +21,11 @@ public final class EndlessServer implements AutoCloseable {
     Thread.ofVirtual().start(() -> listen(start.getBytes(UTF_8), block));
   }
 
+  /** Starts with the fatal TLS alert {@code handshake_failure} of RFC 8446. */
+  public static EndlessServer failingTlsHandshakes() throws IOException {
+    return new EndlessServer(new String(new byte[] {21, 3, 3, 0, 2, 2, 40}, UTF_8), " ");
+  }
+
   public int port() {
     return server.getLocalPort();
   }
