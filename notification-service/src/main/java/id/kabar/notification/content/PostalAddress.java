@@ -89,7 +89,6 @@ final class PostalAddress {
   private final JsonNode address;
   private final List<Object> printedLines = new ArrayList<>();
   private final List<String> unknownParts = new ArrayList<>();
-  private boolean hadLink;
 
   PostalAddress(JsonNode address) {
     this.address = address;
@@ -99,12 +98,6 @@ final class PostalAddress {
   /** Each line is text without links, or a {@link Country}. */
   List<Object> lines() {
     return printedLines;
-  }
-
-  /** Describes what the printed address may lack. */
-  Optional<String> warning() {
-    String link = hadLink ? "The email omits a link in data.deliveryAddress" : "";
-    return Optional.of(joined(". ", missingParts(), link)).filter(not(String::isEmpty));
   }
 
   private void add(JsonNode part) {
@@ -121,7 +114,6 @@ final class PostalAddress {
 
   private void addLine(Object line) {
     if (line instanceof String text) {
-      hadLink |= TypedLinks.occurIn(text);
       line = TypedLinks.breakHosts(TypedLinks.removeFrom(text));
     }
     if (!line.equals("")) {
@@ -129,16 +121,16 @@ final class PostalAddress {
     }
   }
 
-  private String missingParts() {
+  /** Describes what the printed address may lack. */
+  Optional<String> warning() {
     if (lacksStreet(address)) {
-      return "data.deliveryAddress has no known street field; send it as a list of lines";
+      return Optional.of("data.deliveryAddress has no known street field; send it as a list of lines");
     }
     return unknownParts.stream()
         .limit(MAX_NAMED_PARTS)
         .map("data.deliveryAddress."::concat)
         .reduce((names, name) -> names + ", " + name)
-        .map(names -> "The email omits " + names + "; send the address as a list of lines")
-        .orElse("");
+        .map(names -> "The email omits " + names + "; send the address as a list of lines");
   }
 
   /** Whether an object has content, but no street under a known name. */
@@ -155,7 +147,7 @@ final class PostalAddress {
     return new KnownFields(address, "name", "address");
   }
 
-  private List<Object> ofObject(JsonNode address, KnownFields fields) {
+  private static List<Object> ofObject(JsonNode address, KnownFields fields) {
     var countryObject = new KnownFields(address.path("country"));
     // In Google's addresses, regionCode is the country. In Magento's, it is the state.
     boolean ofGoogle = !fields.text("locality addresslines").isEmpty();
@@ -220,10 +212,8 @@ final class PostalAddress {
   }
 
   /** A name that contains a link is no name, so none of it is printed. */
-  private String unlessLink(String name) {
-    boolean hasLink = TypedLinks.occurIn(name);
-    hadLink |= hasLink;
-    return hasLink ? "" : name;
+  private static String unlessLink(String name) {
+    return TypedLinks.occurIn(name) ? "" : name;
   }
 
   /** Of an ISO 3166-2 code such as US-TX, an address has only the letters after the country. */

@@ -430,30 +430,6 @@ class RealOrderEmailTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          'Weg 1\\nwww.prize.example'                                          | 1
-          ['https://prize.example']                                            | 1
-          {'address': {'line1': 'Weg 1', 'line2': 'https://prize.example'}}    | 1
-          {'name': 'www.prize.example', 'line1': 'Weg 1', 'floor': 2}          | 1
-          {'line1': 'Weg 1', 'mapUrl': 'https://maps.example/1'}               | 0
-          'Lale sok.no:5/2'                                                    | 0
-          """)
-  void warnsOfALinkOnlyIfTheAddressLosesIt(String address, int count) {
-    var warnings = new RenderWarnings();
-
-    warnings.during(
-        () -> CONTENT.email("shipment", "{'data': {'deliveryAddress': " + address + "}}"));
-
-    assertThat(warnings.list())
-        .hasSize(count)
-        .allMatch(it -> it.contains("a link") && !it.contains("prize"));
-  }
-
-  @ParameterizedTest
   @CsvSource({
     "receipt, 1500, 2 x €10.00 (Total: €15.00)",
     "confirmation, 2500, 2 x €10.00 (Total: €25.00)",

@@ -2,6 +2,7 @@ package id.kabar.orders.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.support.values.TypedLinks;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -62,7 +63,16 @@ final class DataRepair {
       throw new InvalidValue("must be a JSON object");
     }
     JsonNode data = given.isEmpty() ? given : withinSize(storable(given, 1));
+    if (hasLink(data.path("deliveryAddress"))) {
+      warn.accept("has a link in deliveryAddress, which the built-in emails leave out");
+    }
     return data.isEmpty() ? null : data;
+  }
+
+  private static boolean hasLink(JsonNode node) {
+    return node.isString()
+        ? TypedLinks.occurIn(node.stringValue())
+        : node.valueStream().anyMatch(DataRepair::hasLink);
   }
 
   private void dropOrReject(String warning, String error) {

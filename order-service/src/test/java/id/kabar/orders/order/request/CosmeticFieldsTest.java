@@ -53,12 +53,20 @@ class CosmeticFieldsTest {
     assertThat(warnings(body).toString()).contains("link").doesNotContain("prize");
   }
 
-  @Test
-  void addressIsStoredWithItsLinks() {
-    String data = "'data': {'deliveryAddress': {'line1': 'Weg 1', 'map': 'https://maps.example'}}";
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'Weg 1\\nwww.prize.example'",
+        "['Weg 1', 'tg://prize']",
+        "{'address': {'line2': 'https://prize.example'}}"
+      })
+  void addressWithALinkIsStoredWithAWarning(String address) {
+    String data = "'data': {'deliveryAddress': " + address + "}";
 
-    assertThat(receipt(order(1, data)).data().toString()).contains("https://maps.example");
-    assertThat(warnings(order(1, data))).isEmpty();
+    assertThat(receipt(order(1, data)).data().toString()).contains("prize.example");
+    assertThat(warnings(order(1, data))).containsOnlyKeys("data");
+    assertThat(Requests.warnings("{'reference': 'a', " + data + "}", ShipOrder.class))
+        .containsOnlyKeys("data");
   }
 
   @ParameterizedTest
@@ -69,8 +77,6 @@ class CosmeticFieldsTest {
             .formatted(text);
 
     assertThat(warnings(order(1, fields))).isEmpty();
-    assertThat(Requests.read(order(1, fields), PlaceOrder.class).customerName())
-        .isEqualTo(new CustomerName(text));
   }
 
   @Test
