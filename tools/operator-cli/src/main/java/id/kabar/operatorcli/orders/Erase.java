@@ -100,7 +100,7 @@ public final class Erase implements Callable<Integer> {
         .map(console -> text -> String.valueOf(console.readLine("%s", text)));
   }
 
-  /** Completes the scope, or throws. Version 0.11.0 of order-service would not require it. */
+  /** Completes the scope, or throws. */
   static void decide(
       ServiceClient orders, String address, Scope scope, Optional<UnaryOperator<String>> terminal) {
     if (scope.isChosen() && terminal.isEmpty()) {
@@ -129,9 +129,7 @@ public final class Erase implements Callable<Integer> {
     erased.required("orderIds").forEach(ids::add);
     erased.path("emailIds").forEach(ids::add);
     erased.path("keptIds").forEach(request.putArray("kept")::add);
-    if (!erased.path("emailEventIds").isEmpty()) { // version 0.11.0 rejects the field
-      request.set("events", erased.path("emailEventIds"));
-    }
+    erased.path("emailEventIds").forEach(request.putArray("events")::add);
     ObjectNode result = JsonMapper.shared().createObjectNode();
     result.set("orderService", erased);
     try {

@@ -21,7 +21,6 @@ record ErasurePreview(JsonNode response) {
   private static final String UNFINISHED =
       "These orders are unpaid or unshipped, and get no more emails after the erasure:";
 
-  /** This route erases nothing in any version. Version 0.11.0 returns only {@code former}. */
   static ErasurePreview of(ServiceClient orders, String address, boolean formerOnly) {
     return new ErasurePreview(
         orders.post("/erasures/preview", Map.of("address", address, "formerOnly", formerOnly)));
@@ -61,15 +60,10 @@ record ErasurePreview(JsonNode response) {
   }
 
   void print(Erase.Scope scope) {
-    if (response.has("orders")) {
-      Terminal.info(
-          "The erasure would cover %s and %s.",
-          Terminal.plural(response.path("orders").asLong(0), "order"),
-          Terminal.plural(response.path("emails").asLong(0), "requested email"));
-    } else {
-      Terminal.caution(
-          "This order-service is too old to count the orders, or name unshipped ones.");
-    }
+    Terminal.info(
+        "The erasure would cover %s and %s.",
+        Terminal.plural(response.required("orders").asLong(), "order"),
+        Terminal.plural(response.required("emails").asLong(), "requested email"));
     if (hasFormer()) {
       Terminal.caution("%s", list(FORMER, response.path("former")));
       if (scope.isChosen()) {

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.parallel.Resources;
 @ResourceLock(Resources.SYSTEM_OUT)
 class EraseTest {
 
-  /** The preview of version 0.11.0, and the least that its erasure returns. */
+  /** A preview, and the least that an erasure returns. */
   private static final String FORMER =
       """
       {"former": [{"orderNumber": "INV-1"}, {"id": "7", "orderNumber": null}, {"kind": "notice", "key": "K"}],
-       "addresses": [], "orderIds": []}
+       "orders": 2, "emails": 1, "addresses": [], "orderIds": []}
       """;
 
   private final List<String> questions = new ArrayList<>();
@@ -41,7 +41,8 @@ class EraseTest {
       assertThat(result.output())
           .contains("Erased 2 requested emails and 3 attachments")
           .doesNotContain("0 orders");
-      assertThat(deployment.requests().getLast()).endsWith("\"orders\":[\"a\",\"b\"],\"kept\":[]}");
+      assertThat(deployment.requests().getLast())
+          .endsWith("\"orders\":[\"a\",\"b\"],\"kept\":[],\"events\":[]}");
     }
   }
 
@@ -73,7 +74,8 @@ class EraseTest {
       var result = deployment.kabar("erase", "--address", "a@example.com", "--former-only");
 
       assertThat(result.output()).contains("Kept 1 order");
-      assertThat(deployment.requests().getLast()).endsWith("\"orders\":[],\"kept\":[\"k\"]}");
+      assertThat(deployment.requests().getLast())
+          .endsWith("\"orders\":[],\"kept\":[\"k\"],\"events\":[]}");
     }
   }
 
@@ -157,7 +159,7 @@ class EraseTest {
   }
 
   @Test
-  void scriptMustChooseEvenIfTheServiceWouldNotRequireIt() throws IOException {
+  void scriptMustChoose() throws IOException {
     try (var deployment = new FakeDeployment(FORMER)) {
       var result = deployment.kabar("erase", "--address", "a@example.com");
       var both = deployment.kabar("erase", "--address", "a@example.com", "--all", "--former-only");
@@ -176,12 +178,12 @@ class EraseTest {
   }
 
   @Test
-  void dryRunRequestsOnlyThePreviewAndShowsNoCountThatItLacks() throws IOException {
+  void dryRunRequestsOnlyThePreview() throws IOException {
     try (var deployment = new FakeDeployment(FORMER)) {
       var result = deployment.kabar("erase", "--address", "a@example.com", "--dry-run", "--all");
 
       assertThat(result.code()).isZero();
-      assertThat(result.output()).contains("order INV-1", "too old").doesNotContain("0 orders");
+      assertThat(result.output()).contains("order INV-1", "2 orders");
       assertThat(deployment.requests()).singleElement().asString().contains("/erasures/preview");
     }
   }
