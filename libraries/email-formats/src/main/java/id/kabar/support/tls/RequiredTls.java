@@ -20,6 +20,9 @@ public final class RequiredTls {
   private static final Pattern HOSTS =
       Pattern.compile("(?i)^[^/?]*//([^/?]*)|[?&](?:pg)?host=([^&]*)");
 
+  private static final Pattern PREFERRED =
+      Pattern.compile("(?i)(?<=[?&])(ssl([-_]?mode)?|tls)=prefer(red)?(&|$)");
+
   private RequiredTls() {}
 
   /** Whether a password for a mail server at this host would cross the network. */
@@ -34,6 +37,16 @@ public final class RequiredTls {
    */
   public static boolean forDatabase(String url) {
     return !STATED_MODE.matcher(url).find() && hostsOf(url).anyMatch(RequiredTls::isRemote);
+  }
+
+  /**
+   * Removes the mode {@code PREFERRED} from the URL of a remote MySQL or MariaDB. The driver cannot
+   * fall back to plain text, so it must either always encrypt or never.
+   */
+  public static String withoutPreferred(String url) {
+    return url.startsWith("jdbc:m") && hostsOf(url).anyMatch(RequiredTls::isRemote)
+        ? PREFERRED.matcher(url).replaceAll("")
+        : url;
   }
 
   /** MariaDB's driver also accepts {@code address=(host=…)(port=…)}. */

@@ -32,7 +32,7 @@ public record Fault(Kind kind, String detail, String fix) {
     TLS_FAILED(
         "3159",
         "No TLS connection to the shop's database could be established",
-        "Check that the server has TLS enabled; to read a remote database without TLS on a trusted network, add ?sslmode=disable to orders.shop-outbox.url. To verify the server, check that the URL names the host in its certificate and, unless that is public, its CA: ?sslmode=verify-full&sslrootcert=FILE (PostgreSQL) or ?sslMode=verify-full&serverSslCert=FILE. MySQL's generated certificate needs sslMode=verify-ca with its ca.pem. channel_binding=require needs a SCRAM password."),
+        "If the server could not be verified, check that orders.shop-outbox.url names the host in its certificate, and replace the URL's TLS parameters with the CA's file: ?sslmode=verify-full&sslrootcert=FILE (PostgreSQL) or ?sslMode=verify-full&serverSslCert=FILE. MySQL's generated certificate needs sslMode=verify-ca with its ca.pem. To encrypt without verification, use only ?sslmode=require. channel_binding=require needs a SCRAM password. If the server has no TLS, enable it, or on a trusted network use only ?sslmode=disable."),
     STOPPED(
         "",
         "Kabar has stopped connecting, because more failed handshakes would make the shop's database block this host",
@@ -120,6 +120,9 @@ public record Fault(Kind kind, String detail, String fix) {
   private static final String NAME_THE_TENANT =
       "For Supabase's pooler, set orders.shop-outbox.username to kabar.PROJECT, with the project's reference, and copy the pooler's host from the dashboard into orders.shop-outbox.url.";
 
+  /** The end of pgJDBC's message when it reaches only standbys, which has no code of its own. */
+  private static final String NO_PRIMARY = "targetServerType: primary";
+
   private static final int PLUGIN_NOT_LOADED = 1524;
 
   private static final String CHANGE_THE_PLUGIN =
@@ -139,6 +142,9 @@ public record Fault(Kind kind, String detail, String fix) {
     }
     if (fault.kind != Kind.UNAVAILABLE && fault.kind != Kind.FAILING) {
       return fault;
+    }
+    if (fault.detail.contains(NO_PRIMARY)) {
+      return new Fault(Kind.READ_ONLY, fault.detail);
     }
     Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
     if (root instanceof ConnectException) {

@@ -24,6 +24,18 @@ class DriverUrlTest {
     "requireSSL=true, sslMode=verify-full",
     "ssl=true&sslMode=trust, sslMode=trust",
     "sslMode=trust&ssl=true, sslMode=trust",
+    "ssl=require, sslMode=trust",
+    "TLS=Required, sslMode=trust",
+    "ssl=require&sslaccept=strict, sslMode=verify-full",
+    "ssl=require&ssl-ca=/ca.pem, serverSslCert=/ca.pem&sslMode=verify-full",
+    "ssl=require&trustStore=/ca.p12, trustStore=/ca.p12&sslMode=verify-full",
+    "useSSL=true&requireSSL=true&verifyServerCertificate=false, sslMode=trust",
+    "verifyServerCertificate=FALSE&useSsl=1, sslMode=trust",
+    "requireSSL=true&verifyServerCertificate=no, sslMode=trust",
+    "useSSL=true&verifyServerCertificate=false&sslMode=DISABLED, sslMode=trust",
+    "useSSL=true&verifyServerCertificate=false&sslMode=VERIFY_IDENTITY, sslMode=verify-full",
+    "useSSL=false&verifyServerCertificate=false, useSSL=false",
+    "useSSL=true&verifyServerCertificate=true, useSSL=true",
     "tls=false&sessionVariables=a=1, sessionVariables=a=1"
   })
   void translatesForMySql(String given, String expected) {
@@ -39,6 +51,10 @@ class DriverUrlTest {
     "sslmode=verify-full&sslfactory=own, sslmode=verify-full&sslfactory=own",
     "sslmode=verify-full&sslkey=/key, sslmode=verify-full&sslkey=/key",
     "sslmode=verify-ca, sslmode=verify-ca",
+    "ssl=require, sslmode=require",
+    "ssl=require&sslrootcert=/ca.pem, sslrootcert=/ca.pem&sslmode=verify-full",
+    "ssl=require&sslrootcert=system, sslmode=verify-full&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory",
+    "ssl=true, sslmode=verify-full&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory",
     "sslmode=require&sslrootcert=/ca.pem, sslmode=verify-ca&sslrootcert=/ca.pem",
     "sslmode=require&sslrootcert=system, sslmode=verify-full&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory",
     "sslmode=disable&sslrootcert=/ca.pem, sslmode=disable&sslrootcert=/ca.pem",
@@ -58,7 +74,7 @@ class DriverUrlTest {
           jdbc:postgresql://10.0.0.5:5432/shop?currentSchema=ssl    | &sslmode=require
           jdbc:postgresql://[2001:db8::1]:5432/shop                 | ?sslmode=require
           jdbc:postgresql://[2001:db8::1]/shop                      | ?sslmode=require
-          jdbc:postgresql://db:5432,standby.example.com:5432/shop   | ?sslmode=require
+          jdbc:postgresql://db:5432,standby.example.com:5432/shop   | ?sslmode=require&targetServerType=primary
           jdbc:postgresql://localhost/shop?host=db.example.com      | &sslmode=require
           jdbc:postgresql://127.example.com/shop                    | ?sslmode=require
           jdbc:postgresql://167772165/shop                          | ?sslmode=require
@@ -82,6 +98,43 @@ class DriverUrlTest {
           """)
   void encryptsARemoteConnectionUnlessTheUrlStatesAMode(String given, String added) {
     assertThat(DriverUrl.of(given)).isEqualTo(given + added);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sslMode=PREFERRED, ''",
+    "ssl-mode=preferred&connectTimeout=1, connectTimeout=1",
+    "connectTimeout=1&tls=preferred, connectTimeout=1",
+    "ssl=prefer&SSL_MODE=Prefer, ''",
+    "sslMode=PREFERRED&ssl-ca=/ca.pem, ssl-ca=/ca.pem",
+    "sslMode=PREFERRED&sslMode=disable, sslMode=disable"
+  })
+  void preferredOnARemoteMySqlIsLikeNoParameter(String given, String without) {
+    String url = "jdbc:mysql://db.example.com/shop?";
+
+    assertThat(DriverUrl.of(url + given)).isEqualTo(DriverUrl.of(url + without));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a,b/shop                                           | a,b/shop?targetServerType=primary
+          a:1,[::1]:2/shop?target_session_attrs=read-write   | a:1,[::1]:2/shop?targetServerType=primary
+          a,b/shop?target_session_attrs=primary              | a,b/shop?targetServerType=primary
+          a,b/shop?target_session_attrs=any                  | a,b/shop?targetServerType=any
+          a,b/shop?target_session_attrs=read-only            | a,b/shop?targetServerType=secondary
+          a,b/shop?target_session_attrs=standby              | a,b/shop?targetServerType=secondary
+          a,b/shop?target_session_attrs=prefer-standby       | a,b/shop?targetServerType=preferSecondary
+          a,b/shop?targetServerType=any                      | a,b/shop?targetServerType=any
+          /shop?host=a,b&port=1,2                            | /shop?host=a,b&port=1,2&targetServerType=primary
+          a/shop?currentSchema=a,b                           | a/shop?currentSchema=a,b
+          a/shop?target_session_attrs=read-write             | a/shop
+          """)
+  void usesThePrimaryOfSeveralHostsUnlessTheUrlSaysOtherwise(String given, String expected) {
+    assertThat(DriverUrl.of("jdbc:postgresql://" + given))
+        .isEqualTo("jdbc:postgresql://" + expected);
   }
 
   @ParameterizedTest

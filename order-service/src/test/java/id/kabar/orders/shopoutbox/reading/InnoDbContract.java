@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract on a server whose time zone and character set differ from Kabar's. */
 abstract class InnoDbContract extends LostKeyContract {
@@ -74,6 +76,31 @@ abstract class InnoDbContract extends LostKeyContract {
     assertTlsFails(at("localhost", verified + ".missing"));
     assertTlsFails(at("localhost", "sslMode=verify-full"));
     assertTlsFails(at("localhost", "ssl-mode=typo"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ssl=require",
+        "useSSL=true&verifyServerCertificate=false",
+        "useSSL=true&requireSSL=true&verifyServerCertificate=false"
+      })
+  void providersUrlEncryptsWithoutVerification(String parameters) {
+    assertThat(queryAs(at("127.0.0.1", parameters), TLS_VERSION)).contains("TLS");
+  }
+
+  @Test
+  void providersUrlThatAsksForVerificationKeepsIt() {
+    assertTlsFails(at("127.0.0.1", "useSSL=true"));
+    assertTlsFails(at("127.0.0.1", "ssl=require&ssl-ca=" + certificate.file()));
+  }
+
+  @Test
+  void preferredEncryptsARemoteConnection() {
+    // The first host responds, so the driver never looks the remote one up.
+    String hosts = kabar.jdbcUrl().replaceFirst(".*//([^/]+).*", "$1,db.invalid");
+
+    assertThat(queryAs(at(hosts, "sslMode=PREFERRED"), TLS_VERSION)).contains("TLS");
   }
 
   @Test

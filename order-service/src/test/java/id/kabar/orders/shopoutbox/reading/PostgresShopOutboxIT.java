@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import id.kabar.localstack.servers.Ports;
+import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
 import id.kabar.orders.shopoutbox.connection.Fault;
@@ -20,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -303,10 +306,12 @@ class PostgresShopOutboxIT extends LostKeyContract {
 
     assertTlsFails(at("127.0.0.1", verified));
     assertTlsFails(at("localhost", verified + ".missing"));
-    assertTlsFails(at("localhost", "sslmode=verify-full"));
+    assertThat(doctor(at("localhost", "sslmode=verify-full")).toString())
+        .containsSubsequence(
+            "No TLS connection", "sslrootcert=FILE", "sslmode=require", "sslmode=disable");
 
     String version = "select version from pg_stat_ssl where pid = pg_backend_pid()";
-    assertThat(List.of(verified, "sslmode=require"))
+    assertThat(List.of(verified, "sslmode=require", "ssl=require"))
         .allSatisfy(it -> assertThat(queryAs(at("localhost", it), version)).contains("TLS"));
     assertThat(queryAs(at("db.invalid", staysOnLoopback), version)).contains("TLS");
     String required = "sslmode=require&channel_binding=require&sslrootcert=";
@@ -314,10 +319,42 @@ class PostgresShopOutboxIT extends LostKeyContract {
         ServerCertificate.in(Files.createDirectory(folder.resolve("other"))).file();
     assertThat(queryAs(at("127.0.0.1", required + certificate.file()), version)).contains("TLS");
     assertTlsFails(at("localhost", required + otherAuthority));
+    assertTlsFails(at("localhost", "ssl=require&sslrootcert=" + otherAuthority));
     assertTlsFails(at("localhost", required + certificate.file() + ".missing"));
     closing(certificate.trustByDefault());
     assertThat(queryAs(at("localhost", "sslmode=verify-full"), version)).contains("TLS");
     assertTlsFails(at("127.0.0.1", "sslmode=verify-full"));
+  }
+
+  @Test
+  void usesThePrimaryOfSeveralHosts(@TempDir Path folder) throws IOException {
+    var server = new PostgresServer(folder, Ports.free(), folder.resolve("standby.log"));
+    server.diesWithThisJvm();
+    try {
+      server.start();
+      server.stop();
+      Files.createFile(folder.resolve("data/standby.signal"));
+      server.start();
+      String standby = "127.0.0.1:" + server.port();
+      String primary = admin.jdbcUrl().replaceFirst(".*//([^/]+).*", "$1");
+      Function<String, Database> at =
+          url -> new Database("jdbc:postgresql://" + url, admin.user(), admin.password());
+      String both = standby + "," + primary + "/postgres";
+
+      assertThat(List.of(both, both + "?target_session_attrs=read-write"))
+          .allSatisfy(url -> assertThat(isStandby(at.apply(url))).as(url).isFalse());
+      assertThat(isStandby(at.apply(both + "?target_session_attrs=any"))).isTrue();
+      assertThat(doctor(at.apply(standby + "," + standby + "/postgres")).toString())
+          .contains("Finish the failover");
+    } finally {
+      server.kill();
+    }
+  }
+
+  private static boolean isStandby(Database database) {
+    try (var own = new ShopConnection(settings(database))) {
+      return own.sql("select pg_is_in_recovery()").query(Boolean.class).single();
+    }
   }
 
   private void useDefaultIsolation(String level) {
