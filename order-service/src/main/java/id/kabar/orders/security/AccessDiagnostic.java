@@ -111,9 +111,8 @@ class AccessDiagnostic implements Diagnostic, InitializingBean {
 
   private Finding checkCustomers() {
     if (settings.customerClaim() == null) {
-      return Finding.warning(
-          "Customers' tokens are not distinguished from the shop's: their scopes apply to all orders and payments.",
-          "Add the scope orders:all to the shop's tokens, then set orders.access.customer-claim=email and orders.access.customer-payments=false.");
+      return Finding.ok(
+          "Every token applies to all orders, because orders.access.customer-tokens says that customers get none.");
     }
     return settings.customerPayments()
         ? Finding.warning(

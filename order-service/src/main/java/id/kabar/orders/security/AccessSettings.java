@@ -18,24 +18,23 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
  *     set it to false, which opens the API to everyone who can reach it.
  * @param keys API keys by the name of their caller.
  * @param customerClaim Claim that holds a customer's email address, usually {@code email}. A token
- *     without the scope {@code orders:all} is then limited to the orders of that address. If unset,
- *     every token can access all orders. It does not apply to API keys.
- * @param customerPayments Whether a customer's token may mark its own orders paid. Set it to false
- *     in production, together with {@code orders.access.customer-claim}.
+ *     without the scope {@code orders:all} is then limited to the orders of that address. It does
+ *     not apply to API keys.
+ * @param customerTokens Whether customers can get tokens from the issuer, which requires {@code
+ *     orders.access.customer-claim}. Set it to false if only your services get tokens. Without a
+ *     claim, every token can then access all orders.
+ * @param customerPayments Whether a customer's token may mark its own orders paid.
  */
 @ConfigurationProperties("orders.access")
 record AccessSettings(
     @DefaultValue("true") boolean required,
     @DefaultValue Map<String, Key> keys,
     @Nullable String customerClaim,
-    @DefaultValue("true") boolean customerPayments) {
+    @DefaultValue("true") boolean customerTokens,
+    @DefaultValue("false") boolean customerPayments) {
 
   AccessSettings {
     customerClaim = customerClaim == null || customerClaim.isBlank() ? null : customerClaim;
-    if (!customerPayments && customerClaim == null) {
-      throw new IllegalArgumentException(
-          "orders.access.customer-payments=false requires orders.access.customer-claim, which identifies customers' tokens");
-    }
     keys.forEach((name, key) -> key.check("orders.access.keys." + name));
     requireOneNamePerHash(keys);
     keys = new HashMap<>(keys);
@@ -47,8 +46,16 @@ record AccessSettings(
     return decoder == null && keys.isEmpty();
   }
 
-  /** Fails the startup if the API must not be open, but would be. */
+  /** Fails the startup if all orders would be open to anyone, or to any customer. */
   void checkRequired(@Nullable JwtDecoder decoder) {
+    if (decoder != null && customerTokens && customerClaim == null) {
+      throw new FailureAnalyzedException(
+          "Tokens are accepted, but no claim identifies customers, so a customer's token could access every order.",
+          """
+          If customers can get tokens from your issuer, add the scope orders:all to the tokens of the shop and of notification-service, and set orders.access.customer-claim=email.
+          If only your services can get tokens, set orders.access.customer-tokens=false. See docs/guides/authentication.md.
+          """);
+    }
     if (required && leavesApiOpen(decoder)) {
       throw new FailureAnalyzedException(
           "Neither an API key nor an issuer is configured, so anyone could use the order API.",

@@ -1,7 +1,6 @@
 package id.kabar.orders.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
@@ -32,8 +31,7 @@ class AccessDiagnosticTest {
     "false, , , true, jwt.issuer-uri",
     "false, , , true, kabar key create",
     "true, , email, false, jwt.audiences",
-    "true, orders, email, true, customer-payments=false",
-    "true, orders, , true, customer-claim=email"
+    "true, orders, email, true, customer-payments=false"
   })
   void unsafeSettingIsAWarningAtStartupAndInDoctor(
       boolean tokens,
@@ -48,7 +46,7 @@ class AccessDiagnosticTest {
         new AccessDiagnostic(
             tokens ? DECODER : null,
             server,
-            new AccessSettings(false, Map.of(), claim, customerPayments));
+            new AccessSettings(false, Map.of(), claim, true, customerPayments));
 
     diagnostic.afterPropertiesSet();
 
@@ -70,7 +68,7 @@ class AccessDiagnosticTest {
         new AccessDiagnostic(
             null,
             new OAuth2ResourceServerProperties(),
-            new AccessSettings(false, Map.of("shop", key), null, true));
+            new AccessSettings(false, Map.of("shop", key), null, true, false));
 
     diagnostic.afterPropertiesSet();
 
@@ -80,8 +78,13 @@ class AccessDiagnosticTest {
   }
 
   @Test
-  void denyingCustomerPaymentsRequiresAWayToIdentifyCustomers() {
-    assertThatThrownBy(() -> new AccessSettings(false, Map.of(), " ", false))
-        .hasMessageContaining("requires orders.access.customer-claim");
+  void issuerForServicesOnlyCausesNoWarning() {
+    var server = new OAuth2ResourceServerProperties();
+    server.getJwt().setAudiences(List.of("orders"));
+    var settings = new AccessSettings(true, Map.of(), null, false, false);
+
+    assertThat(new AccessDiagnostic(DECODER, server, settings).run())
+        .extracting(Finding::severity)
+        .containsOnly(Severity.OK);
   }
 }

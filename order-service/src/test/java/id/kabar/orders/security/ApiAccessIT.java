@@ -67,6 +67,7 @@ class ApiAccessIT {
         "spring.security.oauth2.resourceserver.jwt.public-key-location",
         () -> key.toUri().toString());
     properties.add("orders.access.customer-claim", () -> "email");
+    properties.add("orders.access.customer-payments", () -> true);
     properties.add(
         "orders.access.keys.shop.hashes", () -> GivenKeys.OLD_HASH + "," + GivenKeys.NEW_HASH);
     properties.add("orders.access.keys.shop.scopes", () -> "orders:read,orders:write");

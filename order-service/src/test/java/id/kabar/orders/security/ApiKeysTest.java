@@ -110,9 +110,8 @@ class ApiKeysTest {
     assertThatNoException()
         .isThrownBy(
             () -> {
-              withoutKeys.checkRequired(UNCALLED_ISSUER);
-              new AccessSettings(true, keys, null, true).checkRequired(null);
-              new AccessSettings(false, Map.of(), null, true).checkRequired(null);
+              new AccessSettings(true, keys, null, true, false).checkRequired(null);
+              new AccessSettings(false, Map.of(), null, true, false).checkRequired(null);
             });
   }
 
@@ -166,7 +165,7 @@ class ApiKeysTest {
       String name, String scopes, boolean reads) {
     var key = new AccessSettings.Key(List.of("sha256:" + "0".repeat(64)), List.of(scopes));
 
-    var settings = new AccessSettings(false, Map.of(name, key), null, true);
+    var settings = new AccessSettings(false, Map.of(name, key), null, true, false);
 
     assertThat(settings.keys().get(name).scopes().contains("emails:secrets")).isEqualTo(reads);
   }

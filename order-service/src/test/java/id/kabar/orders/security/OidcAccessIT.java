@@ -54,7 +54,6 @@ class OidcAccessIT {
     properties.add(
         "spring.security.oauth2.resourceserver.jwt.audiences", () -> OidcIssuer.AUDIENCE);
     properties.add("orders.access.customer-claim", () -> "email");
-    properties.add("orders.access.customer-payments", () -> false);
   }
 
   @Test
