@@ -20,6 +20,10 @@ final class SettingsCheck {
   /** Before it, TLS was optional, and the provider http assumed idempotency keys. */
   private static final String SAFE_DEFAULTS = "0.12.0";
 
+  /** Before it, customers' tokens could pay, and MySQL's mode PREFERRED meant plain text. */
+  private static final String SAFE_ACCESS = "0.13.0";
+
+  private static final String JWT = "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_";
   private static final String SMTP = "SPRING_MAIL_PROPERTIES_MAIL_SMTP_";
 
   private final ServerFolder folder;
@@ -27,6 +31,7 @@ final class SettingsCheck {
   private final ServiceSettings notifications;
   private final ServiceSettings relay;
   private final boolean hadOldDefaults;
+  private final boolean hadOldAccess;
   private final List<String> changes = new ArrayList<>();
 
   /**
@@ -41,6 +46,7 @@ final class SettingsCheck {
     this.notifications = ServiceSettings.of("notification-service", configuration);
     this.relay = ServiceSettings.of("outbox-relay", configuration);
     this.hadOldDefaults = Release.isNewer(SAFE_DEFAULTS, version);
+    this.hadOldAccess = Release.isNewer(SAFE_ACCESS, version);
   }
 
   /**
@@ -52,14 +58,16 @@ final class SettingsCheck {
   Optional<String> require(String state) {
     Stream.of(orders, relay, notifications).map(RejectedInput::fixesFor).forEach(changes::addAll);
     checkRequired();
+    checkCustomers();
+    checkShopDatabase();
     if (hadOldDefaults) {
-      checkShopDatabase();
       checkLogin();
       checkOwnKey();
     }
     Optional<String> advice =
-        Stream.concat(uncheckedImports().stream(), howToKeepIdempotencyKeys().stream())
-            .filter(_ -> hadOldDefaults)
+        Stream.concat(
+                uncheckedImports().filter(_ -> hadOldAccess).stream(),
+                howToKeepIdempotencyKeys().filter(_ -> hadOldDefaults).stream())
             .reduce((first, second) -> first + "\n\n" + second);
     if (changes.isEmpty()) {
       return advice;
@@ -95,14 +103,36 @@ final class SettingsCheck {
     }
   }
 
+  private void checkCustomers() {
+    if (Stream.of("ISSUER_URI", "JWK_SET_URI", "PUBLIC_KEY_LOCATION")
+        .noneMatch(name -> orders.has(JWT + name))) {
+      return;
+    }
+    boolean hasClaim = orders.has("ORDERS_ACCESS_CUSTOMER_CLAIM");
+    if (!hasClaim && !orders.get("ORDERS_ACCESS_CUSTOMER_TOKENS").matches("(?i)false|off|no|0")) {
+      offer(
+          orders,
+          "With tokens, order-service must know whether customers can get them",
+          "ORDERS_ACCESS_CUSTOMER_CLAIM=email # if they can; first give your services' tokens the scope orders:all",
+          "ORDERS_ACCESS_CUSTOMER_TOKENS=false # if only your services can; every token reaches all orders, as before");
+    }
+    if (hasClaim && hadOldAccess && !orders.has("ORDERS_ACCESS_CUSTOMER_PAYMENTS")) {
+      offer(
+          orders,
+          "A customer's token can no longer mark its order paid, unless a setting allows it",
+          "ORDERS_ACCESS_CUSTOMER_PAYMENTS=false # if the shop reports payments with a key or the scope orders:all",
+          "ORDERS_ACCESS_CUSTOMER_PAYMENTS=true # as before, which lets a customer claim to have paid");
+    }
+  }
+
   private void checkShopDatabase() {
     var setting = orders.find("ORDERS_SHOP_OUTBOX_URL").orElse(null);
-    if (setting != null && RequiredTls.forDatabase(setting.getValue())) {
+    if (setting != null && newlyRequiresTls(setting.getValue())) {
       String joint = setting.getValue().contains("?") ? "&" : "?";
       boolean postgres = setting.getValue().startsWith("jdbc:postgresql:");
       offer(
           orders,
-          "The shop's database now requires TLS, unless its URL states a mode",
+          "The shop's database now requires TLS, unless its URL states a mode other than MySQL's PREFERRED",
           lineWith(
                   setting.getKey(),
                   setting,
@@ -114,6 +144,14 @@ final class SettingsCheck {
                   joint + (postgres ? "sslmode=prefer" : "sslMode=disable"))
               + " # as before, which may be unencrypted");
     }
+  }
+
+  /** Another {@code sslMode}, or {@code useSSL}, decides as it did before. */
+  private boolean newlyRequiresTls(String url) {
+    String rest = RequiredTls.withoutPreferred(url);
+    return rest.equals(url)
+        ? hadOldDefaults && RequiredTls.forDatabase(url)
+        : hadOldAccess && !rest.matches("(?i).*[?&](ssl[-_]?mode|useSSL)=.*");
   }
 
   /** A login with a token has always required TLS. A rare spelling of a mode counts as none. */
@@ -160,7 +198,7 @@ final class SettingsCheck {
 
   private Optional<String> uncheckedImports() {
     return Optional.of(
-            "This check cannot read all imported settings. If they have an old name, or name the shop's database or the login at the mail server, follow UPGRADING.md, or Kabar may stop sending.")
+            "This check cannot read all imported settings. If they have an old name, or name a token issuer, the shop's database or the login at the mail server, follow UPGRADING.md, or Kabar may stop sending.")
         .filter(
             _ -> Stream.of(orders, relay, notifications).anyMatch(SettingsCheck::importsSettings));
   }

@@ -27,6 +27,9 @@ class SettingsCheckTest {
   private static final String SMTP = "SPRING_MAIL_PROPERTIES_MAIL_SMTP_";
   private static final String REMOTE_SHOP =
       "ORDERS_SHOP_OUTBOX_URL=jdbc:postgresql://db.example/shop";
+  private static final String REMOTE_MYSQL = "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://db.example/shop";
+  private static final String JWT = "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_";
+  private static final String ISSUER = JWT + "ISSUERURI=https://login.example ";
   private static final String HTTP = "EMAIL_URL=https://mail.example ";
 
   @TempDir private Path root;
@@ -55,10 +58,65 @@ class SettingsCheckTest {
         LOGIN + "EMAIL_PROVIDER=ses EMAIL_FALLBACK_PROVIDER=smtp | STARTTLS_REQUIRED=true"
       })
   void eachPrintedLineLetsTheCheckPass(String settings, String printed) {
+    assertEachPrintedLinePasses("0.11.0", settings, printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        REMOTE_MYSQL + "?sslMode=PREFERRED | PREFERRED&sslMode=disable",
+        REMOTE_MYSQL + "?tls=preferred&ssl-ca=/ca.pem | &sslMode=disable",
+        ISSUER + "ORDERS_ACCESS_CUSTOMER_CLAIM=email | CUSTOMER_PAYMENTS=true",
+        ISSUER + "ORDERS_ACCESS_CUSTOMER_PAYMENTS=true | CUSTOMER_CLAIM=email"
+      })
+  void namesEachChangedDefaultOnce(String settings, String printed) {
+    add(server.folder, settings.split(" "));
+    assertThatThrownBy(() -> check("0.11.0")).message().containsOnlyOnce(printed);
+
+    assertEachPrintedLinePasses("0.12.0", settings, printed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ISSUERURI", "ISSUER_URI", "JWKSETURI", "PUBLIC_KEY_LOCATION"})
+  void tokensRequireAStatementAboutCustomersInEveryVersion(String name) {
+    add(server.folder, JWT + name + "=x", "ORDERS_ACCESS_CUSTOMERTOKENS=true");
+    assertThatThrownBy(() -> check("0.13.0"))
+        .hasMessageContainingAll("CUSTOMER_CLAIM=email", "orders:all", "CUSTOMER_TOKENS=false");
+
+    add(server.folder, "ORDERS_ACCESS_CUSTOMERTOKENS=off");
+    assertThat(check("0.12.0")).isEmpty();
+  }
+
+  @Test
+  void folderThatAlreadyRunsWithPreferredAndAClaimNeedsNoChange() {
+    add(server.folder, (ISSUER + REMOTE_MYSQL + "?sslMode=PREFERRED").split(" "));
+    add(server.folder, "ORDERS_ACCESS_CUSTOMERCLAIM=email");
+
+    assertThat(check("0.13.0")).isEmpty();
+  }
+
+  @Test
+  void upgradeAndRestoreOfTheLastReleaseNameTokensAndPreferred() throws IOException {
+    server.folder.install(server.release("0.12.0"));
+    add(server.folder, (ISSUER + REMOTE_MYSQL + "?sslMode=PREFERRED").split(" "));
+    Path file = server.backUp(null);
+    Path empty = Files.createDirectory(root.resolve("new"));
+    String[] named = {"CUSTOMER_TOKENS=false", "sslMode=disable"};
+
+    assertThatThrownBy(() -> server.upgrade("0.13.0")).hasMessageContainingAll(named);
+    assertThatThrownBy(() -> server.restore(file, server.folder.path(), "0.13.0"))
+        .hasMessageContainingAll(named);
+    server.databases.clear();
+    assertThatThrownBy(() -> server.restore(file, empty, "0.13.0")).hasMessageContainingAll(named);
+    assertThat(server.steps).isEmpty();
+  }
+
+  private void assertEachPrintedLinePasses(String version, String settings, String printed) {
     add(server.folder, settings.split(" "));
 
     String message =
-        assertThatThrownBy(() -> check("0.11.0"))
+        assertThatThrownBy(() -> check(version))
             .hasMessageContaining(printed)
             .actual()
             .getMessage();
@@ -68,7 +126,7 @@ class SettingsCheckTest {
     for (String line : lines) {
       add(server.folder, settings.split(" "));
       add(server.folder, line.strip());
-      assertThat(check("0.11.0")).isEmpty();
+      assertThat(check(version)).isEmpty();
     }
   }
 
@@ -78,6 +136,11 @@ class SettingsCheckTest {
         "ORDERS_DEFAULT_CURRENCY= ORDERS_DEFAULTCURRENCY=none",
         "ORDERS_SHOP_OUTBOX_URL=jdbc:postgresql://host.docker.internal:5432/shop",
         REMOTE_SHOP + "?sslmode=verify-full",
+        REMOTE_SHOP + "?sslmode=prefer",
+        REMOTE_MYSQL + "?sslMode=PREFERRED&useSSL=true",
+        "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://host.docker.internal/shop?sslMode=PREFERRED",
+        ISSUER + "ORDERS_ACCESS_CUSTOMERCLAIM=email ORDERS_ACCESS_CUSTOMERPAYMENTS=false",
+        "ORDERS_ACCESS_CUSTOMERCLAIM=email",
         LOGIN + "SPRING_MAIL_USERNAME=",
         LOGIN + "SPRING_MAIL_PORT=465",
         LOGIN + "SPRING_MAIL_PROTOCOL=smtps",
@@ -138,7 +201,8 @@ class SettingsCheckTest {
     add(server.folder, "SPRING_CONFIG_IMPORT=configtree:/run/secrets/");
 
     assertThat(check("0.11.0").orElseThrow()).contains("cannot read all imported settings");
-    assertThat(check("0.12.0")).isEmpty();
+    assertThat(check("0.12.0").orElseThrow()).contains("issuer");
+    assertThat(check("0.13.0")).isEmpty();
   }
 
   @ParameterizedTest
@@ -234,7 +298,7 @@ class SettingsCheckTest {
         .hasMessageContainingAll(file.toString(), "email.remembersKeys", "email.idempotency-keys");
 
     Files.writeString(file, "email.shop.name=Café");
-    assertThat(check("0.12.0")).isEmpty();
+    assertThat(check("0.13.0")).isEmpty();
   }
 
   @Test
@@ -287,7 +351,8 @@ class SettingsCheckTest {
 
   private static void add(ServerFolder folder, String... lines) {
     for (String line : lines) {
-      String file = line.startsWith("ORDERS_") ? "order-service.env" : "notification-service.env";
+      boolean ofOrders = line.startsWith("ORDERS_") || line.startsWith(JWT);
+      String file = ofOrders ? "order-service.env" : "notification-service.env";
       folder.write(file, folder.read(file) + line + "\n", ServerFolder.PRIVATE);
     }
   }
