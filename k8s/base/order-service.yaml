@@ -20,7 +20,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 30 # at most 8 s of preStop, 3 s to drain connections, 8 s for the shop's outbox and 10 s for requests
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -73,7 +73,7 @@ spec:
             failureThreshold: 2
           lifecycle:
             preStop: # requests keep arriving until the endpoint's removal has reached every node
-              sleep: {seconds: 5}
+              sleep: {seconds: 8}
           resources: # no CPU limit, which would only slow down startup
             requests: {cpu: 250m, memory: 512Mi}
             limits: {memory: 512Mi}

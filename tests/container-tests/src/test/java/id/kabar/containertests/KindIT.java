@@ -13,10 +13,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The demo on a real kind cluster, from up.sh to down.sh. */
@@ -122,9 +125,14 @@ class KindIT {
     }
   }
 
-  @Test
+  static IntStream restarts() {
+    return IntStream.rangeClosed(1, Integer.getInteger("kabar.prove.restarts", 1));
+  }
+
+  @ParameterizedTest
   @Order(5)
-  void fourRelaysAndARollingRestartFailNoPayment() {
+  @MethodSource("restarts")
+  void fourRelaysAndARollingRestartFailNoPayment(int restart) {
     Instant since = Instant.now();
     Shop shop = new Shop(ServiceClient.of(URI.create("http://localhost:8080")));
     AtomicInteger paid = new AtomicInteger();
@@ -133,10 +141,15 @@ class KindIT {
             () -> {
               cluster.kubectl("scale deployment/outbox-relay --replicas 4");
               cluster.awaitRollouts();
+              List<String> old = orderServicePods();
               cluster.kubectl("rollout restart deployment " + String.join(" ", Manifests.SERVICES));
               cluster.awaitRollouts();
+              await("the end of the old pods, for which a rollout does not wait")
+                  .atMost(Duration.ofMinutes(2))
+                  .pollInterval(Duration.ofSeconds(1))
+                  .until(() -> Collections.disjoint(old, orderServicePods()));
             });
-    await("the rollout")
+    await("rollout " + restart)
         .atMost(Duration.ofMinutes(15))
         .pollInterval(Duration.ofMillis(250))
         .until(
@@ -170,6 +183,14 @@ class KindIT {
   @Order(7)
   void everyChaosScriptPasses() {
     commands.assertEveryChaosScriptPasses();
+  }
+
+  private List<String> orderServicePods() {
+    return cluster
+        .kubectl("get pods --selector app.kubernetes.io/name=order-service --output name")
+        .lines()
+        .filter(line -> line.startsWith("pod/"))
+        .toList();
   }
 
   /** Starts a kabar command, and returns once it has printed the text. */

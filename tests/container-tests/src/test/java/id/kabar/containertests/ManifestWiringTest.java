@@ -321,6 +321,7 @@ class ManifestWiringTest {
     Duration drain =
         Settings.of(name)
             .getDuration("spring.lifecycle.timeout-per-shutdown-phase")
+            .plusSeconds(name.equals("order-service") ? 3 : 0) // ConnectionDrain
             .plusSeconds(workload.container().at("/lifecycle/preStop/sleep/seconds").asInt(0));
     Duration grace =
         Duration.ofSeconds(workload.pod().required("terminationGracePeriodSeconds").asLong());
