@@ -124,7 +124,8 @@ final class PostalAddress {
   /** Describes what the printed address may lack. */
   Optional<String> warning() {
     if (lacksStreet(address)) {
-      return Optional.of("data.deliveryAddress has no known street field; send it as a list of lines");
+      return Optional.of(
+          "data.deliveryAddress has no known street field; send it as a list of lines");
     }
     return unknownParts.stream()
         .limit(MAX_NAMED_PARTS)

@@ -24,6 +24,7 @@ class FailedHandshakeIT extends SeveralInstances {
           "spring.kafka.listener.auth-exception-retry-interval=200ms");
 
       eventually().until(() -> kafka.hangUps() > 40 && output.getAll().contains("Failed to check"));
+      eventually().until(() -> output.getAll().contains("Listener order-paid failed to poll"));
       instances.removeLast().close();
     }
 

@@ -84,7 +84,7 @@ record TestIssuer(Path folder) {
   }
 
   /**
-   * A token to read, place, pay and cancel orders.
+   * A token to read, place and cancel orders. Unless it is a customer's, it can also pay.
    *
    * @param customer the address whose orders it is limited to; null for all orders
    */

@@ -159,7 +159,8 @@ public class MailboxReports {
 
   private void advanceTo(Position next, Instant pollStart) {
     if (!passedOver().containsAll(next.passedOver())) {
-      log.warn("Passed over the unreadable messages {} in the mailbox of bounces", next.passedOver());
+      log.warn(
+          "Passed over the unreadable messages {} in the mailbox of bounces", next.passedOver());
       retryUntil = pollStart.plus(LOOK_BACK);
     }
     position = pollStart.isAfter(retryUntil) ? next.withoutRetries() : next;

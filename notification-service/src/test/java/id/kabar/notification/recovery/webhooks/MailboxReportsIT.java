@@ -148,7 +148,8 @@ class MailboxReportsIT extends SeveralInstances {
 
     JsonNode email = emailOf(order);
     assertThat(email.required("situation").asString()).isEqualTo("MAILBOX_FULL");
-    assertThat(email.required("summary").asString()).endsWith("mailbox is full, but another copy may have arrived.");
+    assertThat(email.required("summary").asString())
+        .endsWith("mailbox is full, but another copy may have arrived.");
     assertThat(email.required("actions").toString()).contains("SEND_AGAIN");
     assertThat(sendAgain(order, receipt, false).text()).contains("may-have-arrived");
     assertThat(email.required("mayHaveArrived").asBoolean()).isTrue();

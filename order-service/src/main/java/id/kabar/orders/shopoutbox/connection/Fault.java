@@ -144,7 +144,10 @@ public record Fault(Kind kind, String detail, String fix) {
       return fault;
     }
     if (fault.detail.contains(NO_PRIMARY)) {
-      return new Fault(Kind.READ_ONLY, fault.detail);
+      return new Fault(
+          Kind.READ_ONLY,
+          fault.detail,
+          "No host in orders.shop-outbox.url is a reachable primary. Check the network, TLS and the login at the primary, or finish the failover.");
     }
     Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
     if (root instanceof ConnectException) {

@@ -57,7 +57,7 @@ class CosmeticFieldsTest {
   @ValueSource(
       strings = {
         "'Weg 1\\nwww.prize.example'",
-        "['Weg 1', 'tg://prize']",
+        "['Weg 1', 'tg://prize.example']",
         "{'address': {'line2': 'https://prize.example'}}"
       })
   void addressWithALinkIsStoredWithAWarning(String address) {
