@@ -40,7 +40,7 @@ record BounceDiagnostic(
                 Finding.error(
                     "The mailbox cannot be read, so new bounces are not shown. "
                         + cause.getMessage(),
-                    "Check the mail server and email.bounces.*. Kabar tries again at "
+                    "Check the mail server, and the URL and login in email.bounces.*. Kabar tries again at "
                         + reports.nextPollAt().truncatedTo(ChronoUnit.SECONDS)
                         + ", or after a restart. "
                         + MANUAL))

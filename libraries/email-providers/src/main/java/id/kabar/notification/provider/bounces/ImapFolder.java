@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.eclipse.angus.mail.iap.ByteArray;
+import org.eclipse.angus.mail.iap.CommandFailedException;
 import org.eclipse.angus.mail.iap.Response;
 import org.eclipse.angus.mail.imap.IMAPFolder;
 import org.eclipse.angus.mail.imap.protocol.BODY;
@@ -96,8 +97,8 @@ final class ImapFolder implements AutoCloseable {
       sections.addAll(fetchTogether(uids, section, maxBytes));
     } catch (MessagingException e) {
       log.debug("Failed to fetch the messages with the UIDs {}: {}", uids, e.getMessage());
-      if (!folder.isOpen()) { // Dovecot ends the session, whereas other servers only refuse
-        reconnect();
+      if (!(e.getCause() instanceof CommandFailedException)) {
+        reconnect(); // instead of refusing the command, Dovecot ends the session
       }
     }
     List<Long> missing = new ArrayList<>(uids);
