@@ -4,4 +4,4 @@ from dead_letter d
 join dead_letter_action a on a.letter_id = d.id
 where d.order_id = :order
   and a.action not in ('SHOW', 'CANCEL')
-  and (not is_reported_failure(d.cause) or a.action in ('DISCARD', 'ARRIVED'))
+  and (not is_reported_failure(d.cause) or a.action in ('DISCARD', 'ARRIVED') or a.at < d.last_failed_at)

@@ -182,6 +182,7 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
     assertThat(replay(event).expect(409).text()).contains("replay-outcome-unknown");
     assertThat(get("/orders/" + order).at("/emails/0/mayHaveArrived").asBoolean()).isTrue();
     assertThat(stateOf(event)).isEqualTo("SENT");
+    assertThat(steps(order)).as("who sent the second copy").containsOnlyOnce("OPERATED");
 
     force(event).expect(200);
     UUID resend = awaitResend(order, event);

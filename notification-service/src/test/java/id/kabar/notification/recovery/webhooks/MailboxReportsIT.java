@@ -161,7 +161,8 @@ class MailboxReportsIT extends SeveralInstances {
     jdbc.sql("update replay_request set at = at - interval '2 minutes'").update();
     sendAgain(order, receipt, true).expect(200);
     assertThat(openDeadLettersOf(receipt)).isEmpty();
-    eventually().until(() -> postfix.emailsOf(customer).size() == 2);
+    String resendOfOrder = "select event_id from resend where order_id = ?";
+    awaitSent(List.of(jdbc.sql(resendOfOrder).param(order).query(UUID.class).single()));
   }
 
   private ServiceClient.Response sendAgain(UUID order, UUID email, boolean acceptDuplicate) {
