@@ -52,8 +52,11 @@ final class DriverUrl {
         default -> parameters.put(pair[0], value);
       }
     }
+    if (!postgres && parameters.entrySet().removeIf(DriverUrl::isUseSsl)) {
+      parameters.put("useSSL", "true"); // MariaDB's driver ignores a value such as TRUE
+    }
     // MariaDB's driver turns useSSL into verify-full, whatever sslMode says.
-    if (unverified && parameters.entrySet().removeIf(DriverUrl::isUseSsl)) {
+    if (unverified && parameters.remove("useSSL", "true")) {
       parameters.merge(
           mode, "trust", (stated, trust) -> stated.equalsIgnoreCase("disable") ? trust : stated);
     }

@@ -36,6 +36,9 @@ class DriverUrlTest {
     "useSSL=true&verifyServerCertificate=false&sslMode=VERIFY_IDENTITY, sslMode=verify-full",
     "useSSL=false&verifyServerCertificate=false, useSSL=false",
     "useSSL=true&verifyServerCertificate=true, useSSL=true",
+    "useSsl=true, useSSL=true",
+    "useSSL=True, useSSL=true",
+    "usessl=yes, useSSL=true",
     "tls=false&sessionVariables=a=1, sessionVariables=a=1"
   })
   void translatesForMySql(String given, String expected) {
@@ -84,7 +87,7 @@ class DriverUrlTest {
           jdbc:mariadb://address=(host=db.example.com)(port=1)/shop | ?sslMode=trust
           jdbc:mariadb://address=(host=127.0.0.1)(port=1)/shop      | ''
           jdbc:mariadb://db.example.com/shop?useSSL=false           | ''
-          jdbc:mariadb://db.example.com/shop?useSsl=true            | ''
+          jdbc:mariadb://db.example.com/shop?useSSL=true            | ''
           jdbc:mariadb://db.example.com/shop?use_ssl=true           | &sslMode=trust
           jdbc:postgresql://db.example.com/shop?useSSL=true         | &sslmode=require
           jdbc:mariadb://db.example.com/shop?sslMode=disable        | ''

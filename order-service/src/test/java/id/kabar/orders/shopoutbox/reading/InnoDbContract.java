@@ -92,6 +92,7 @@ abstract class InnoDbContract extends LostKeyContract {
   @Test
   void providersUrlThatAsksForVerificationKeepsIt() {
     assertTlsFails(at("127.0.0.1", "useSSL=true"));
+    assertTlsFails(at("127.0.0.1", "useSSL=TRUE"));
     assertTlsFails(at("127.0.0.1", "ssl=require&ssl-ca=" + certificate.file()));
   }
 
