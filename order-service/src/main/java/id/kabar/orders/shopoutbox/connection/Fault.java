@@ -145,7 +145,7 @@ public record Fault(Kind kind, String detail, String fix) {
     }
     if (fault.detail.contains(NO_PRIMARY)) {
       return new Fault(
-          Kind.READ_ONLY,
+          Kind.UNAVAILABLE,
           fault.detail,
           "No host in orders.shop-outbox.url is a reachable primary. Check the network, TLS and the login at the primary, or finish the failover.");
     }

@@ -345,7 +345,7 @@ class PostgresShopOutboxIT extends LostKeyContract {
           .allSatisfy(url -> assertThat(isStandby(at.apply(url))).as(url).isFalse());
       assertThat(isStandby(at.apply(both + "?target_session_attrs=any"))).isTrue();
       assertThat(doctor(at.apply(standby + "," + standby + "/postgres")).toString())
-          .contains("is a reachable primary");
+          .contains("database is unavailable", "is a reachable primary");
     } finally {
       server.kill();
     }
