@@ -57,6 +57,9 @@ record Advice(String summary, List<EmailAction> actions) {
             + obstacle
             + ".";
       }
+      if (email.risksDuplicate()) {
+        failure += ", but another copy may have arrived";
+      }
       if (email.isPrivate() && suitable(situation, email).contains(EmailAction.CORRECT_ADDRESS)) {
         return failure
             + (suitable(situation, email).getFirst() == EmailAction.SEND_AGAIN
@@ -64,7 +67,7 @@ record Advice(String summary, List<EmailAction> actions) {
                 : "; a private message goes to no other address, so correct a wrong one in the shop and request a new email there.");
       }
       if (!email.mayHaveFailedAtFormerAddress() || email.risksDuplicate()) {
-        return failure + (email.risksDuplicate() ? ", but another copy may have arrived." : ".");
+        return failure + ".";
       }
       return email.wasCorrectedSince()
           ? "It did not reach the old address, and has not been sent to the corrected one yet."

@@ -69,6 +69,8 @@ class AdviceTest {
           DEAD_LETTER | REJECTED             | 5.2.2             | private      | MAILBOX_FULL    | is full             | [SEND_AGAIN, MARK_HANDLED]
           BOUNCED     | BOUNCED              | 5.1.1             | unavailable  | ADDRESS_UNKNOWN | does not exist      | []
           DEAD_LETTER | REJECTED             | 5.1.1             | forced       | ADDRESS_UNKNOWN | does not exist      | [CORRECT_ADDRESS]
+          BOUNCED     | BOUNCED              | 5.2.2             | forced       | MAILBOX_FULL    | another copy        | [SEND_AGAIN]
+          BOUNCED     | BOUNCED              | 5.1.1             | forced private | ADDRESS_UNKNOWN | another copy      | [SEND_AGAIN]
           BOUNCED     |                      |                   | none         | DISCARDED       | an operator decided | [SEND_AGAIN]
           DISCARDED   |                      |                   | unknown      | DISCARDED       | may have arrived    | []
           WAITING     |                      |                   | shared       | WAITING         | several recipients  | [CORRECT_ADDRESS]
@@ -125,7 +127,7 @@ class AdviceTest {
             null,
             false,
             false,
-            null,
+            state == EmailState.BOUNCED ? AT : null,
             null,
             null,
             null,
@@ -139,7 +141,7 @@ class AdviceTest {
             null,
             false,
             circumstance.equals("unknown"),
-            circumstance.equals("forced"),
+            circumstance.startsWith("forced"),
             null,
             false,
             circumstance.equals("shared"));
@@ -202,7 +204,7 @@ class AdviceTest {
           .put("dataExpired", true)
           .put("dataExpiredAt", AT.toString());
     }
-    if (circumstance.equals("private")) {
+    if (circumstance.endsWith("private")) {
       data.put("emailId", ID.toString())
           .put("kind", "message")
           .put("messageBytes", 9)
