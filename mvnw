@@ -32,7 +32,7 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
-# Added for Kabar: on JDK 25, Maven compiles in its own JVM instead of starting two compilers per module.
+# Added for Kabar: the build requires JDK 25, which may not be the default.
 if jdk=$("$(dirname "$0")/kabar" --java-home 2>/dev/null); then export JAVA_HOME="$jdk"; fi
 # Added for Kabar: removes outdated build output, and the JVM options with which Maven or the tests would not start. The images are built without that script.
 if [ -x "$(dirname "$0")/kabar" ]; then eval "$("$(dirname "$0")/kabar" --prepare-maven)"; fi

@@ -17,8 +17,7 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Writes the Django wheel, the Composer archive and the WordPress plugin, so that a release needs
- * neither Python nor PHP. It runs on Maven's JDK, which may be 17: {@code java Packages.java
- * CHECKOUT FOLDER}.
+ * neither Python nor PHP. Run it with {@code java Packages.java CHECKOUT FOLDER}.
  */
 final class Packages {
 
