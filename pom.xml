@@ -94,7 +94,7 @@
 		<greenmail.version>2.1.19</greenmail.version>
 		<wiremock.version>3.13.2</wiremock.version>
 		<nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
-		<aws-sdk.version>2.61.10</aws-sdk.version>
+		<aws-sdk.version>2.59.7</aws-sdk.version>
 		<standardwebhooks.version>1.3.0</standardwebhooks.version>
 		<okhttp-tls.version>5.5.1</okhttp-tls.version>
 		<postmark.version>1.13.0</postmark.version>
@@ -819,7 +819,8 @@
 								<id>default-compile</id>
 								<configuration>
 									<compilerArgs combine.children="append">
-										<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+										<!-- MixedMutabilityReturnType forbids an early "return List.of()", and proposes Guava instead -->
+										<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MixedMutabilityReturnType:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
 									</compilerArgs>
 									<annotationProcessorPaths combine.children="append">
 										<path>
