@@ -843,6 +843,7 @@
 									<compilerId>javac-with-errorprone</compilerId>
 									<compilerArgs combine.children="append">
 										<arg>-XepDisableWarningsInGeneratedCode</arg>
+										<arg>-Xep:MixedMutabilityReturnType:OFF</arg>
 									</compilerArgs>
 								</configuration>
 							</execution>
