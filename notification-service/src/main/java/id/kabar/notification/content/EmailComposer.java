@@ -104,15 +104,20 @@ public class EmailComposer {
         : templates.usableKinds(brand).contains(kind);
   }
 
-  /** As {@link #compose(ParsedEvent, SenderForm)}, for a preview, whose address may be in doubt. */
+  /**
+   * As {@link #compose(ParsedEvent, SenderForm, boolean)}, for a preview, whose address may be in
+   * doubt.
+   */
   public Optional<Email> compose(Envelope envelope) {
-    return compose(ParsedEvent.of(envelope), SenderForm.OWN, false)
+    return compose(
+            ParsedEvent.of(envelope), SenderForm.OWN, /* mayBeLarge= */ true, /* toSend= */ false)
         .map(DerivedBodies.CONVERTER::forStaff);
   }
 
   /**
    * Returns the email with its fixed attachments, or nothing if the customer was erased.
    *
+   * @param mayBeLarge whether its templates have their full limits, or that of a small lane
    * @throws UnreadableRecord if the event is invalid or its data has expired
    * @throws RenderFailed if the templates yield no email for it
    * @throws id.kabar.notification.orderservice.OrderLookupFailed if order-service does not return
@@ -120,11 +125,12 @@ public class EmailComposer {
    *     restore
    * @throws id.kabar.notification.orderservice.AddressInDoubt if a correction failed or was lost
    */
-  public Optional<Outgoing> compose(ParsedEvent event, SenderForm form) {
-    return compose(event, form, true);
+  public Optional<Outgoing> compose(ParsedEvent event, SenderForm form, boolean mayBeLarge) {
+    return compose(event, form, mayBeLarge, /* toSend= */ true);
   }
 
-  private Optional<Outgoing> compose(ParsedEvent event, SenderForm form, boolean toSend) {
+  private Optional<Outgoing> compose(
+      ParsedEvent event, SenderForm form, boolean mayBeLarge, boolean toSend) {
     Envelope envelope = event.envelope();
     UUID emailId = event.fields().uuid("emailId");
     Listing listing =
@@ -162,7 +168,7 @@ public class EmailComposer {
 
     Optional<Outgoing> email =
         switch (content) {
-          case Content.Template _ -> Optional.of(renderer.render(kind, data));
+          case Content.Template _ -> Optional.of(renderer.render(kind, data, mayBeLarge));
           case Content.Message message -> messages.compose(json, message, event.original(), form);
         };
     return email.map(

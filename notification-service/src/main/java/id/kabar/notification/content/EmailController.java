@@ -238,7 +238,7 @@ class EmailController {
       Templates.Selection selection = templates.select(brand, kind, requested);
       selection.branding().warnings().forEach(RenderWarnings::add);
       selection.template().warnings().forEach(RenderWarnings::add);
-      Email email = renderer.render(kind, data, selection);
+      Email email = renderer.render(kind, data, selection, /* mayBeLarge= */ true);
       return new Example(brand, kind.name(), email, requested, selection.template().language());
     } catch (UnreadableRecord | RenderFailed e) {
       throw Problems.badRequest(

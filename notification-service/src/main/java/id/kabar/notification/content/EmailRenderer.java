@@ -7,6 +7,7 @@ import id.kabar.notification.content.templates.Links;
 import id.kabar.notification.content.templates.NumberOrder;
 import id.kabar.notification.content.templates.RenderLimitExceeded;
 import id.kabar.notification.event.DerivedEvents;
+import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.store.FailureReason;
@@ -35,16 +36,20 @@ class EmailRenderer {
 
   private final Templates templates;
 
-  /** Each rendering may take tens of megabytes, so their number must not grow with the cores. */
-  private final Semaphore renderings = new Semaphore(2);
+  /** A large rendering may take tens of megabytes, and a core for seconds. */
+  private final Semaphore largeRenderings = new Semaphore(1, true);
+
+  /** Their memory must not grow with the cores. They never wait for a large one. */
+  private final Semaphore smallRenderings = new Semaphore(2);
 
   EmailRenderer(Templates templates) {
     this.templates = templates;
   }
 
-  Email render(EmailKind kind, EventData event) {
-    return render(
-        kind, event, templates.select(EmailKinds.brandOf(kind, event), kind, locale(event)));
+  /** Unless the email may be large, its templates have the limit of a small lane. */
+  Email render(EmailKind kind, EventData event, boolean mayBeLarge) {
+    var selection = templates.select(EmailKinds.brandOf(kind, event), kind, locale(event));
+    return render(kind, event, selection, mayBeLarge);
   }
 
   /** The shop reads its copy in its own language. */
@@ -52,7 +57,7 @@ class EmailRenderer {
     return event.lineage().isCopy() ? null : event.customerLocale();
   }
 
-  Email render(EmailKind kind, EventData event, Templates.Selection selection) {
+  Email render(EmailKind kind, EventData event, Templates.Selection selection, boolean mayBeLarge) {
     EmailTemplate template = selection.template();
     if (event.isRequested()
         && !event.has("secret")
@@ -64,13 +69,17 @@ class EmailRenderer {
     Map<String, Object> context = context(kind, event, template, selection.branding());
     Object given = context.getOrDefault("data", "");
     context.put("data", ExpectedData.of(given, template));
+    if (!mayBeLarge) {
+      context.put(EmailTemplate.LOWER_LIMIT, (int) Downloads.MAX_SMALL_BYTES);
+    }
+    Semaphore renderings = mayBeLarge ? largeRenderings : smallRenderings;
     renderings.acquireUninterruptibly();
     try {
       return render(kind, event, selection, context);
     } catch (ExpectedData.NotAList e) {
       throw RenderFailed.permanently(FailureReason.TEMPLATE_FAILED, String.valueOf(e.getMessage()));
     } catch (RenderFailed e) {
-      if (e.getCause() instanceof RenderLimitExceeded) {
+      if (e.exceedsLimit()) {
         throw e; // without the example's types, a list could be skipped unnoticed
       }
       // The example's types must not cost an email that renders without them.

@@ -1,5 +1,6 @@
 package id.kabar.notification.content;
 
+import id.kabar.notification.content.templates.RenderLimitExceeded;
 import id.kabar.notification.store.FailureReason;
 
 /** An email could not be rendered, so nothing was sent. The message has no personal data. */
@@ -24,6 +25,11 @@ public final class RenderFailed extends RuntimeException {
 
   public FailureReason reason() {
     return reason;
+  }
+
+  /** Whether a template has written or repeated too much. */
+  public boolean exceedsLimit() {
+    return getCause() instanceof RenderLimitExceeded;
   }
 
   /** Whether another attempt would fail in the same way until an operator changes the templates. */

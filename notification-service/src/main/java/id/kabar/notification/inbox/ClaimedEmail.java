@@ -37,4 +37,21 @@ public record ClaimedEmail(
   public UUID eventId() {
     return envelope.eventId();
   }
+
+  /** A {@link Retry} returns an email to its lane, so a retry of this one moves it. */
+  public ClaimedEmail inLargeLane() {
+    Lane large = Lane.of(true, lane.isBulk());
+    return new ClaimedEmail(
+        envelope,
+        claim,
+        trace,
+        failures,
+        unknown,
+        probe,
+        shopCopy,
+        large,
+        attachmentBytes,
+        claimedAt,
+        form);
+  }
 }

@@ -2,7 +2,8 @@ package id.kabar.notification.inbox;
 
 /**
  * One of the inbox's queues, so that a backlog of large or bulk emails does not delay the others.
- * Every email enters a small lane; a claim moves a large one without claiming it.
+ * Every email enters a small lane. A claim moves one with large files or a large event without
+ * claiming it, and an attempt moves one whose bodies turn out to be large.
  */
 public enum Lane {
   SMALL,

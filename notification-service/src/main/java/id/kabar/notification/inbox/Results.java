@@ -71,6 +71,7 @@ public class Results {
       @Nullable Duration delay,
       @Nullable SenderForm senderForm,
       boolean ownDeferral,
+      boolean large,
       @JsonUnwrapped @Nullable FailedAttempt attempt) {}
 
   private final QueueStatements statements;
@@ -193,6 +194,9 @@ public class Results {
                         each.ownDeferral(),
                         each.attempt()))
             .toList());
+    results.stream()
+        .filter(each -> each.delay().isZero() && each.email().lane().isLarge())
+        .forEach(each -> woken.add(each.email().lane()));
   }
 
   /** Releases the claims, and moves the emails from the inbox to the dead letters. */
@@ -229,6 +233,7 @@ public class Results {
         delay,
         senderForm,
         ownDeferral,
+        email.lane().isLarge(),
         attempt == null
             ? null
             : new FailedAttempt(

@@ -107,7 +107,7 @@ class Drafts {
     boolean locked = false;
     try {
       locked = composing.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS);
-      return composer.compose(event, form);
+      return composer.compose(event, form, /* mayBeLarge= */ false);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();

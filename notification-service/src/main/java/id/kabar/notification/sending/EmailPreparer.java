@@ -2,7 +2,6 @@ package id.kabar.notification.sending;
 
 import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.templates.DerivedBodies;
-import id.kabar.notification.event.Content;
 import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
@@ -91,14 +90,12 @@ class EmailPreparer {
     ParsedEvent event = draft == null ? ParsedEvent.of(email.envelope()) : draft.event();
     try {
       Optional<Outgoing> content =
-          drafts.use(draft).or(() -> composer.compose(event, email.form()));
+          drafts.use(draft).or(() -> composer.compose(event, email.form(), email.lane().isLarge()));
       if (content.isEmpty()) {
         return new Ended(Outcomes.erased(email));
       }
+      limits.onComposed(email, event, content.get());
       return switch (content.get()) {
-        case Email fields
-            when event.content() instanceof Content.Template && !limits.admit(email, fields) ->
-            new Ended(Outcomes.notCalled(email));
         case Email fields -> attach(email, event, fields, route);
         case RawEmail mime when route.provider().supportsRawEmails() -> ready(email, event, mime);
         case RawEmail mime ->
@@ -114,6 +111,9 @@ class EmailPreparer {
   }
 
   private Preparation attach(ClaimedEmail email, ParsedEvent event, Email content, Route route) {
+    if (!LargeEmailLimits.fits(email.lane(), content)) {
+      return new Ended(Outcomes.tooLargeForLane(email));
+    }
     RequestAttachments requested = RequestAttachments.of(event);
     if (requested.isEmpty() && content.attachments().isEmpty()) {
       return readyIfSupported(email, event, content, route);

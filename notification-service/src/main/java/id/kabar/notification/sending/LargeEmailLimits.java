@@ -1,12 +1,17 @@
 package id.kabar.notification.sending;
 
+import id.kabar.notification.content.templates.EmailTemplate;
+import id.kabar.notification.event.Content;
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.provider.Email;
+import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -30,11 +35,16 @@ class LargeEmailLimits {
   /** The sizes of the claimed emails of all lanes that have attachments. */
   private final List<Long> sizes = new ArrayList<>();
 
-  /** The characters that templates have rendered for the emails in flight, if they are many. */
+  /** The size of each large email's rendering, which counts as the maximum until it is known. */
   private final Map<UUID, Long> rendered = new HashMap<>();
 
   private int largeEmails;
   private long largeBytes;
+
+  /** The size of the bodies is unknown at the claim, so they may be too large for a small lane. */
+  static boolean fits(Lane lane, Email content) {
+    return lane.isLarge() || SelectedProvider.bodyBytes(content) <= Downloads.MAX_SMALL_BYTES;
+  }
 
   static Duration downloadTimeout(Lane lane) {
     return lane.isLarge() ? Downloads.LARGE_TIMEOUT : Downloads.SMALL_TIMEOUT;
@@ -60,7 +70,8 @@ class LargeEmailLimits {
     if (!lane.isLarge()) {
       return Integer.MAX_VALUE;
     }
-    return largeBytes < MAX_LARGE_BYTES && largeEmails < Math.max(1, permits / 2) ? 1 : 0;
+    long bytes = largeBytes + rendered.values().stream().mapToLong(Long::longValue).sum();
+    return bytes < MAX_LARGE_BYTES && largeEmails < Math.max(1, permits / 2) ? 1 : 0;
   }
 
   /** The longest that one download or call may take for the emails that are claimed now. */
@@ -68,7 +79,11 @@ class LargeEmailLimits {
     return Collections.max(
         List.of(
             downloadTimeout(largeEmails > 0 ? Lane.LARGE : Lane.SMALL),
-            provider.maxCallTime(sizes.isEmpty() ? 0 : Collections.max(sizes))));
+            provider.maxCallTime(largest(sizes) + largest(rendered.values()))));
+  }
+
+  private static long largest(Collection<Long> sizes) {
+    return sizes.isEmpty() ? 0 : Collections.max(sizes);
   }
 
   synchronized void onClaimed(ClaimedEmail email) {
@@ -78,24 +93,22 @@ class LargeEmailLimits {
     if (email.lane().isLarge()) {
       largeEmails++;
       largeBytes += bytes(email);
+      setRendered(email, EmailTemplate.MAX_CHARACTERS);
     }
   }
 
-  /**
-   * Returns whether a rendered email may stay in memory for its call. Its size was unknown when it
-   * was claimed, so it may be in any lane.
-   */
-  boolean admit(ClaimedEmail email, Email content) {
-    long size = (long) content.text().length() + content.html().length();
-    return size <= Downloads.MAX_SMALL_BYTES || admitLarge(email.eventId(), size);
+  /** Replaces the assumed size of the rendering. A message's size was known at its claim. */
+  void onComposed(ClaimedEmail email, ParsedEvent event, Outgoing content) {
+    if (email.lane().isLarge()) {
+      boolean byTemplate = event.content() instanceof Content.Template;
+      setRendered(
+          email,
+          byTemplate && content instanceof Email built ? SelectedProvider.bodyBytes(built) : 0);
+    }
   }
 
-  private synchronized boolean admitLarge(UUID event, long size) {
-    if (rendered.values().stream().mapToLong(Long::longValue).sum() >= MAX_LARGE_BYTES) {
-      return false;
-    }
-    rendered.put(event, size);
-    return true;
+  synchronized void setRendered(ClaimedEmail email, long bytes) {
+    rendered.put(email.eventId(), bytes);
   }
 
   synchronized void onFinished(ClaimedEmail email) {

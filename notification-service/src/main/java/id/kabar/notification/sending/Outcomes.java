@@ -84,6 +84,11 @@ class Outcomes {
     return new Outcome("notcalled", Retry.notTried(email, NOT_CALLED_RETRY), false);
   }
 
+  /** The email waits in the inbox until the large lane has room for it. */
+  static Outcome tooLargeForLane(ClaimedEmail email) {
+    return new Outcome("notcalled", Retry.notTried(email.inLargeLane(), Duration.ZERO), false);
+  }
+
   static Outcome erased(ClaimedEmail email) {
     log.info("Skipped the email of event {}: the customer was erased", email.eventId());
     return new Outcome("erased", new Erased(email), false);
@@ -147,6 +152,8 @@ class Outcomes {
       case UnreadableRecord e ->
           new Outcome(
               "unreadable", Failed.withoutCall(email, Cause.POISON, null, e.reason()), false);
+      case RenderFailed e when e.exceedsLimit() && !email.lane().isLarge() ->
+          tooLargeForLane(email);
       case RenderFailed e when e.isPermanent() ->
           deadLetter("unexpected", email, e.reason(), message);
       case RenderFailed e ->

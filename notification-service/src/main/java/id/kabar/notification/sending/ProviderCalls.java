@@ -24,8 +24,6 @@ import io.github.resilience4j.common.retry.configuration.RetryConfigCustomizer;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryRegistry;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,13 +140,8 @@ class ProviderCalls {
           && isOpen(route, claimed);
     }
 
-    /** The stored size also covers a converted MIME message whose bodies have megabytes. */
     private Duration timeLimit() {
-      Long stored = claimed.lane().isLarge() ? claimed.attachmentBytes() : null;
-      return Collections.max(
-          List.of(
-              route.provider().maxCallTime(ready.content()),
-              route.provider().maxCallTime(stored == null ? 0 : stored)));
+      return route.provider().maxCallTime(ready.content());
     }
 
     /** Returns the provider's message id. */

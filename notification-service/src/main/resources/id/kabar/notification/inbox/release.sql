@@ -1,7 +1,7 @@
 -- Releases the claims that the caller still holds. An email with a delay is retried, one without becomes a dead letter.
 with result as materialized (
     select * from json_to_recordset(cast(:results as json)) as r (
-        event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval, sender_form text, own_deferral boolean,
+        event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval, sender_form text, own_deferral boolean, large boolean,
         cause text, reason text, detail text, provider text, provider_status integer, outcome_unknown boolean)
 ), released as (
     update processed_event e
@@ -43,8 +43,8 @@ with result as materialized (
       and not outcome_unknown
 ), retried as (
     update inbox i
-    set (due_at, failures) = (select case when sender_form is null then now() + delay else least(i.since, now()) end, failures
-                              from released r where r.event_id = i.event_id),
+    set (due_at, failures, large) = (select case when sender_form is null then now() + delay else least(i.since, now()) end, failures, large
+                                     from released r where r.event_id = i.event_id),
         -- The retries after a shared refusal yield to other emails, as a newsletter does, but do not queue behind one.
         priority = case when priority = 'ORDINARY' and (select shared_at is not null from failed_call where event_id = i.event_id)
                              and (select exists (select from failed_call where event_id = head.event_id)

@@ -107,7 +107,11 @@ public final class GivenContent {
   }
 
   Email email(Envelope event) {
+    return email(event, /* mayBeLarge= */ true);
+  }
+
+  Email email(Envelope event, boolean mayBeLarge) {
     var data = new EventData(EventJson.parse(event.data()));
-    return renderer.render(kinds.of(event.type(), data), data);
+    return renderer.render(kinds.of(event.type(), data), data, mayBeLarge);
   }
 }

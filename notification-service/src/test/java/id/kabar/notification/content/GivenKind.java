@@ -2,6 +2,7 @@ package id.kabar.notification.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.RenderWarnings;
@@ -35,19 +36,21 @@ final class GivenKind {
     return email(JsonMapper.shared().writeValueAsString(data));
   }
 
-  /** Renders the JSON data for an order of €24.00. */
   Email email(String data) {
+    var found = new RenderWarnings();
+    Email email = found.during(() -> content.email(event(data)));
+    warnings = found.list();
+    return email;
+  }
+
+  /** Has the JSON data, and an order of €24.00. */
+  Envelope event(String data) {
     String event =
         """
         {"eventId": "%1$s", "emailId": "%1$s", "orderId": "%1$s", "kind": "note", "key": "k", "totalAmount": 2400,
          "currency": "EUR", "customerEmail": "to@example.com", "details": {"data": %2$s}}
         """
             .formatted(UUID.randomUUID(), data);
-    var found = new RenderWarnings();
-    Email email =
-        found.during(
-            () -> content.email(content.kinds.read(EventTypes.REQUESTED, event.getBytes(UTF_8))));
-    warnings = found.list();
-    return email;
+    return content.kinds.read(EventTypes.REQUESTED, event.getBytes(UTF_8));
   }
 }

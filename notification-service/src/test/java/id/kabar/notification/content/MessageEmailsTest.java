@@ -162,7 +162,8 @@ class MessageEmailsTest {
   void rejectedNameOrReplyAddressGivesWayToTheConfiguredOnes() {
     given("'subject': 'a', 'text': 'a', 'fromName': 'Ani', 'replyTo': 'ani.@example.com'");
 
-    var second = composer().compose(ParsedEvent.of(event()), SenderForm.CONFIGURED).orElseThrow();
+    var second =
+        composer().compose(ParsedEvent.of(event()), SenderForm.CONFIGURED, false).orElseThrow();
 
     assertThat(compose(event()).replyTo()).isEqualTo("\"ani.\"@example.com");
     assertThat(composer().senderFallback(ParsedEvent.of(event()), compose(event())))

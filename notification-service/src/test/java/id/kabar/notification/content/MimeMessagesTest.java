@@ -275,7 +275,8 @@ class MimeMessagesTest {
     var copy =
         (Email)
             composer
-                .compose(ParsedEvent.of(SHOP.kinds.shopCopies(event).getFirst()), SenderForm.OWN)
+                .compose(
+                    ParsedEvent.of(SHOP.kinds.shopCopies(event).getFirst()), SenderForm.OWN, false)
                 .orElseThrow();
 
     assertThat(copy.to()).isEqualTo("books@toko.example");
@@ -302,6 +303,6 @@ class MimeMessagesTest {
   }
 
   private RawEmail compose(Envelope envelope, SenderForm sender) {
-    return (RawEmail) composer.compose(ParsedEvent.of(envelope), sender).orElseThrow();
+    return (RawEmail) composer.compose(ParsedEvent.of(envelope), sender, false).orElseThrow();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import id.kabar.notification.event.Envelope;
 import id.kabar.notification.store.FailureReason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +38,24 @@ class RenderLimitsTest {
         .isThrownBy(() -> kind.email(rows(300)))
         .withMessageContainingAll("en/note/" + file, limit)
         .matches(it -> it.isPermanent() && it.reason() == FailureReason.TEMPLATE_FAILED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "body.html, LINE, 50, characters",
+    "body.txt, LINE, 50, characters",
+    "body.txt, {{#data.rows}}{{/data.rows}}, 70, steps"
+  })
+  void renderingInASmallLaneStopsEarly(String file, String row, int rows, String unit)
+      throws IOException {
+    var kind = new GivenKind(folder, file, "a" + nested(row.replace("LINE", LINE)));
+    Envelope event = kind.event("{\"rows\": " + nCopies(rows, 1) + "}");
+
+    assertThatExceptionOfType(RenderFailed.class)
+        .isThrownBy(() -> kind.content.email(event, /* mayBeLarge= */ false))
+        .withMessageContaining("204800 " + unit)
+        .matches(RenderFailed::exceedsLimit);
+    assertThat(kind.content.email(event, /* mayBeLarge= */ true).text()).startsWith("a");
   }
 
   @Test

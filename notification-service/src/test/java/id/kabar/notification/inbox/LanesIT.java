@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.store.GivenStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -147,6 +148,21 @@ class LanesIT {
 
     assertThat(store.claims.claimForFallback(upTo(10), provider("custom", true, inline, brands)))
         .hasSize(claimed);
+  }
+
+  @Test
+  void retryMovesAnEmailToTheLargeLaneAndKeepsItThere() {
+    enqueue("{}", receipt());
+    ClaimedEmail small = claim(Lane.SMALL, Map.of()).getFirst();
+
+    store.results.retryLater(List.of(Retry.notTried(small.inLargeLane(), Duration.ZERO)));
+
+    assertThat(store.claims.takeWokenLanes()).containsExactly(Lane.LARGE);
+    assertThat(claim(Lane.SMALL, Map.of())).isEmpty();
+    ClaimedEmail large = claim(Lane.LARGE, Map.of()).getFirst();
+    assertThat(large.failures()).isZero();
+    store.results.retryLater(List.of(Retry.notTried(large, Duration.ZERO)));
+    assertThat(store.claims.dueLanes()).containsExactly(Lane.LARGE);
   }
 
   private static void enqueue(String payload, NewEmail... emails) {

@@ -3,6 +3,7 @@ package id.kabar.notification.sending;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -44,7 +45,7 @@ class DraftsTest {
     when(route.limit()).thenReturn(1);
     when(route.timeToSpare()).thenReturn(Duration.ofHours(1));
     when(route.provider().supportsIdempotencyKeys()).thenReturn(false);
-    when(composer.compose(any(), any())).thenReturn(Optional.of(MESSAGE));
+    when(composer.compose(any(), any(), anyBoolean())).thenReturn(Optional.of(MESSAGE));
   }
 
   @AfterEach
@@ -76,7 +77,8 @@ class DraftsTest {
     """)
   void onlyASmallOriginalMessageWithoutAnOrderIsComposedAhead(
       String fields, boolean ofOrder, Lane lane, boolean erased, boolean composed) {
-    when(composer.compose(any(), any())).thenReturn(Optional.ofNullable(erased ? null : MESSAGE));
+    when(composer.compose(any(), any(), anyBoolean()))
+        .thenReturn(Optional.ofNullable(erased ? null : MESSAGE));
     String json = fields.replace("ID", "\"" + UUID.randomUUID() + "\"");
 
     assertThat(draft(GivenEmails.requested(json, ofOrder, lane)).content())
@@ -85,7 +87,7 @@ class DraftsTest {
 
   @Test
   void attemptGetsTheWarningsOfItsDraft() {
-    when(composer.compose(any(), any()))
+    when(composer.compose(any(), any(), anyBoolean()))
         .thenAnswer(
             _ -> {
               RenderWarnings.add("its replyTo was dropped");
@@ -136,7 +138,7 @@ class DraftsTest {
   }
 
   private FutureTask<Draft> stalledDraft() {
-    when(composer.compose(any(), any()))
+    when(composer.compose(any(), any(), anyBoolean()))
         .thenAnswer(_ -> download.join())
         .thenReturn(Optional.of(MESSAGE));
     var draft = new FutureTask<>(() -> draft(GivenEmails.message()));

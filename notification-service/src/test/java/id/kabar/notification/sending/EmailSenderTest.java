@@ -2,6 +2,8 @@ package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
@@ -99,7 +101,7 @@ class EmailSenderTest {
 
   @BeforeEach
   void everythingWorks() {
-    when(composer.compose(any(), any()))
+    when(composer.compose(any(), any(), anyBoolean()))
         .thenReturn(Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h")));
     when(claims.markMayBeSent(any(), any(), any()))
         .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
@@ -158,7 +160,7 @@ class EmailSenderTest {
     Draft draft = drafts.composeAhead(email, routes.primary(), 20);
     long startedAt = draft.startedAt() - Duration.ofSeconds(ageInSeconds).toNanos();
     when(composer.isListedAsErased(any())).thenReturn(erased);
-    when(composer.compose(any(), any())).thenReturn(Optional.empty());
+    when(composer.compose(any(), any(), anyBoolean())).thenReturn(Optional.empty());
 
     sender(routes)
         .send(
@@ -222,7 +224,7 @@ class EmailSenderTest {
 
   @Test
   void encryptedMessageForAnApiIsADeadLetterThatNamesSmtp() {
-    when(composer.compose(any(), any()))
+    when(composer.compose(any(), any(), anyBoolean()))
         .thenReturn(
             Optional.of(
                 GivenMessage.email(
@@ -269,7 +271,7 @@ class EmailSenderTest {
 
   @Test
   void providerWithoutInlineAttachmentsGetsNoEmailWithAContentId() {
-    when(composer.compose(any(), any()))
+    when(composer.compose(any(), any(), anyBoolean()))
         .thenReturn(
             Optional.of(
                 new Email("a@example.com", "b@example.com", "s", "t", "<img src=cid:logo>")));
@@ -283,7 +285,8 @@ class EmailSenderTest {
 
   @Test
   void renderErrorIsNoUnknownOutcome() {
-    when(composer.compose(any(), any())).thenThrow(new IllegalStateException("broken template"));
+    when(composer.compose(any(), any(), anyBoolean()))
+        .thenThrow(new IllegalStateException("broken template"));
     assertThat(((Retry) send(accepting)).attempt().outcomeUnknown()).isFalse();
     verify(claims, never()).markMayBeSent(any(), any(), any());
   }
@@ -392,7 +395,7 @@ class EmailSenderTest {
     UnknownAttempts earlier = GivenEmails.unknown("ses", 1, Duration.ofMinutes(1), true);
 
     for (RuntimeException thrown : List.of(waiting, lookup, new UnreadableRecord("expired"))) {
-      doThrow(thrown).when(composer).compose(any(), any());
+      doThrow(thrown).when(composer).compose(any(), any(), anyBoolean());
       FailedAttempt attempt = ((Failed) send(accepting, withFile(earlier))).attempt();
       assertThat(attempt.cause()).isEqualTo(Cause.OUTCOME_UNKNOWN);
       assertThat(attempt.detail()).endsWith("may have been accepted");
@@ -401,7 +404,7 @@ class EmailSenderTest {
 
   @Test
   void emailIsTriedASecondLaterWhileTheCorrectedOrdersAreBeingRead() {
-    doThrow(new OrderLookupFailed.MorePages()).when(composer).compose(any(), any());
+    doThrow(new OrderLookupFailed.MorePages()).when(composer).compose(any(), any(), anyBoolean());
 
     Result result = send(accepting);
 
@@ -417,7 +420,7 @@ class EmailSenderTest {
     ClaimedEmail second = GivenEmails.requested(field, false, Lane.LARGE);
     List<Result> meanwhile = new ArrayList<>();
     var email = Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h"));
-    when(composer.compose(any(), any()))
+    when(composer.compose(any(), any(), anyBoolean()))
         .thenAnswer(
             _ -> {
               meanwhile.add(sender.send(second, routes.primary(), null));
@@ -432,9 +435,39 @@ class EmailSenderTest {
     assertThat(sender.send(second, routes.primary(), null)).isInstanceOf(Sent.class);
   }
 
+  @ParameterizedTest
+  @CsvSource({"SMALL, LARGE", "SMALL_BULK, LARGE_BULK"})
+  void emailWithLargeBodiesMovesToTheLargeLaneWithoutSpendingAnAttempt(Lane lane, Lane large) {
+    ClaimedEmail email = GivenEmails.requested("\"a\":1", false, lane);
+    when(composer.compose(any(), any(), anyBoolean()))
+        .thenReturn(
+            Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "茶".repeat(70_000))));
+
+    Retry moved = (Retry) send(accepting, email);
+
+    assertThat(moved.email().lane()).isEqualTo(large);
+    assertThat(moved).returns(null, Retry::attempt).returns(0, Retry::failures);
+    assertThat(calls).hasValue(0);
+    assertThat(send(accepting, moved.email())).isInstanceOf(Sent.class);
+  }
+
+  @Test
+  void templateAboveItsLimitFailsOnlyInTheLargeLane() {
+    RenderFailed tooMuch = mock();
+    when(tooMuch.exceedsLimit()).thenReturn(true);
+    when(tooMuch.isPermanent()).thenReturn(true);
+    doThrow(tooMuch).when(composer).compose(any(), any(), anyBoolean());
+
+    Retry moved = (Retry) send(accepting);
+
+    assertThat(send(accepting, moved.email())).isInstanceOf(Failed.class);
+    verify(composer).compose(any(), any(), eq(false));
+    verify(composer).compose(any(), any(), eq(true));
+  }
+
   @Test
   void templateErrorCarriesItsReason() {
-    doThrow(new RenderFailed("reworded")).when(composer).compose(any(), any());
+    doThrow(new RenderFailed("reworded")).when(composer).compose(any(), any(), anyBoolean());
 
     assertThat(((Retry) send(accepting)).attempt().reason())
         .isEqualTo(FailureReason.TEMPLATE_FAILED);
@@ -480,12 +513,13 @@ class EmailSenderTest {
 
   private void givenConfidentialEmail() {
     var email = new Email("a@example.com", "b@example.com", "s", "t", "h");
-    when(composer.compose(any(), any())).thenReturn(Optional.of(email.withConfidential(true)));
+    when(composer.compose(any(), any(), anyBoolean()))
+        .thenReturn(Optional.of(email.withConfidential(true)));
   }
 
   private void givenFixedAttachment() {
     var email = new Email("a@example.com", "b@example.com", "s", "t", "h");
-    when(composer.compose(any(), any()))
+    when(composer.compose(any(), any(), anyBoolean()))
         .thenReturn(Optional.of(email.withAttachments(List.of(file("terms.pdf")))));
   }
 

@@ -4,13 +4,14 @@ import static id.kabar.notification.inbox.Lane.LARGE;
 import static id.kabar.notification.inbox.Lane.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.SelectedProvider;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ class LargeEmailLimitsTest {
     for (int i = 0; i < atOnce; i++) {
       assertThat(limits.room(LARGE, permits)).isOne();
       limits.onClaimed(email);
+      limits.setRendered(email, 0);
     }
     assertThat(limits.room(LARGE, permits)).isZero();
     assertThat(limits.room(SMALL, permits)).isGreaterThan(permits);
@@ -43,19 +45,23 @@ class LargeEmailLimitsTest {
     assertThat(limits.room(LARGE, permits)).isOne();
   }
 
-  @Test
-  void largeRenderedEmailWaitsWhileOthersFillTheMemory() {
-    Email small = new Email("a@example.com", "b@example.com", "s", "t", "h");
-    Email large = new Email("a@example.com", "b@example.com", "s", "t", "h".repeat(7_000_000));
-    ClaimedEmail first = GivenEmails.withFile(SMALL, 0, null);
-    ClaimedEmail third = GivenEmails.withFile(SMALL, 0, null);
+  @ParameterizedTest
+  @CsvSource({"10000, 1", "4200000, 0"})
+  void emailCountsAsTheLargestRenderingUntilItIsRendered(int characters, int roomAfterwards) {
+    List<ClaimedEmail> emails =
+        Stream.generate(() -> GivenEmails.withFile(LARGE, 0, null)).limit(3).toList();
+    for (ClaimedEmail email : emails) {
+      assertThat(limits.room(LARGE, 64)).isOne();
+      limits.onClaimed(email);
+    }
+    assertThat(limits.room(LARGE, 64)).isZero();
 
-    assertThat(limits.admit(first, large)).isTrue();
-    assertThat(limits.admit(GivenEmails.withFile(SMALL, 0, null), large)).isTrue();
-    assertThat(limits.admit(third, large)).isFalse();
-    assertThat(limits.admit(third, small)).isTrue();
-    limits.onFinished(first);
-    assertThat(limits.admit(third, large)).isTrue();
+    var content = new Email("a@example.com", "b@example.com", "s", "t", "h".repeat(characters));
+    emails.forEach(email -> limits.onComposed(email, ParsedEvent.of(email.envelope()), content));
+    assertThat(limits.room(LARGE, 64)).isEqualTo(roomAfterwards);
+
+    limits.onFinished(emails.getFirst());
+    assertThat(limits.room(LARGE, 64)).isOne();
   }
 
   /** Other instances take over a claim that is longer than {@code claim_is_live} allows. */

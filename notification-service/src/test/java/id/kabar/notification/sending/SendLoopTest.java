@@ -23,20 +23,22 @@ class SendLoopTest {
   @CsvSource(
       textBlock =
           """
-          # provider's timeout, lane, bytes, wait with the email, wait without it
-          PT10S, LARGE, 5242880, PT46S, PT11S
-          PT3S,  LARGE, 262144,  PT16S, PT8S
-          PT10S, SMALL, 131072,  PT12S, PT11S
-          PT60S, LARGE, 5242880, PT61S, PT61S
+          # provider's timeout, lane, files, rendering, wait with the email, wait without it
+          PT10S, LARGE, 5242880, 0,       PT46S, PT11S
+          PT3S,  LARGE, 262144,  0,       PT16S, PT8S
+          PT3S,  LARGE, 0,       3145728, PT28S, PT8S
+          PT10S, SMALL, 131072,  0,       PT12S, PT11S
+          PT60S, LARGE, 5242880, 0,       PT61S, PT61S
           """)
   void shutdownWaitsForTheLongestDownloadOrCallInFlight(
-      Duration timeout, Lane lane, long bytes, Duration with, Duration without) {
+      Duration timeout, Lane lane, long bytes, long rendering, Duration with, Duration without) {
     when(providers.all())
         .thenReturn(List.of(new SelectedProvider("any", (_, _) -> "id", timeout, Duration.ZERO)));
     ClaimedEmail email = GivenEmails.withFile(lane, bytes, null);
     limits.onClaimed(GivenEmails.claimed(0, null));
 
     limits.onClaimed(email);
+    limits.setRendered(email, rendering);
     assertThat(loop.stopTimeout()).isEqualTo(with);
 
     limits.onFinished(email);

@@ -107,6 +107,7 @@ class TurnsTest {
       var email = new ClaimedEmail(event, "", Map.of(), 0, null, probing, false, lane, 1L, 0, null);
       var claimed = Collections.nCopies(hasDueEmails(lane) ? Math.min(limit, capacity) : 0, email);
       claimed.forEach(limits::onClaimed);
+      limits.setRendered(email, 0);
       inFlight.addAll(claimed);
       return claimed;
     }

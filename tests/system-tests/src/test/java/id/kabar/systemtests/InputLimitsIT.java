@@ -223,7 +223,7 @@ class InputLimitsIT {
     rejectedWithinASecond(413, () -> support().call("POST", "/email/preview", tooLarge));
   }
 
-  /** The provider is slow, so that the emails would be in memory together. */
+  /** The provider is slow, so that the large emails would be in memory together. */
   @Test
   @Order(3)
   void templateAtItsLimit() {
@@ -231,9 +231,40 @@ class InputLimitsIT {
     support().post("/provider/pause", Map.of("reason", "a backlog"));
     IntStream.range(0, 64)
         .forEach(_ -> orders().post("/emails", email("kind", "grid", "data", rows(199))));
+    String large = customer;
+    customer = UUID.randomUUID() + "@" + Shop.CUSTOMERS;
+    IntStream.range(0, 5).forEach(_ -> orders().post("/payments", payment(1, List.of())));
+    kabar.awaitPublished();
+    patiently("the backlog")
+        .until(
+            () -> notifications.sql("select count(*) from inbox").query(Long.class).single() >= 69);
+    double earlier = attemptsWithoutACall();
     support().post("/provider/resume", Map.of("reason", "a backlog"));
+    long begun = System.nanoTime();
 
+    awaitEmails(5);
+    long before = kabar.provider().acceptedFor(large);
+    notes.add(
+        "receipts in "
+            + Duration.ofNanos(System.nanoTime() - begun).toMillis()
+            + " ms, after "
+            + before
+            + " large emails");
+    assertThat(before).as("large emails before the receipts").isLessThan(32);
+    customer = large;
     awaitEmails(64);
+    notes.add("all in " + Duration.ofNanos(System.nanoTime() - begun).toMillis() + " ms");
+    assertThat(attemptsWithoutACall() - earlier)
+        .as("one for each move to the large lane")
+        .isEqualTo(64);
+  }
+
+  private double attemptsWithoutACall() {
+    return kabar
+        .metrics(NOTIFICATION)
+        .filter(it -> it.startsWith("notification_email_seconds_count") && it.contains("notcalled"))
+        .mapToDouble(it -> Double.parseDouble(it.substring(it.lastIndexOf(' '))))
+        .sum();
   }
 
   /**

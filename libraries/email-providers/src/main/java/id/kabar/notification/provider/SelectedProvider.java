@@ -16,17 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** A provider in use, with its name and the settings applied. Every call has a deadline. */
 public final class SelectedProvider {
 
-  /** Attachments extend a call's time limit at most to this, so that claims can cover it. */
+  /** An email's size extends a call's time limit at most to this, so that claims can cover it. */
   public static final Duration MAX_UPLOAD_TIME = Duration.ofSeconds(45);
 
   /** With Base64, this needs an uplink of 1.4 Mbit/s. */
   private static final long UPLOAD_BYTES_PER_SECOND = 128 * 1024;
 
-  /** Each full step of the bodies' size adds a second. */
+  /** The bodies count in full steps, so that an ordinary email has the configured limit. */
   private static final int BODY_STEP_BYTES = 256 * 1024;
-
-  /** Within the margin of every claim, because the size of a rendered body is not known before. */
-  private static final int MAX_BODY_STEPS = 4;
 
   private final String name;
   private final EmailProvider provider;
@@ -74,10 +71,7 @@ public final class SelectedProvider {
     return maxCallTime;
   }
 
-  /**
-   * The time limit for sending this email, which attachments extend by 8 s per MB, and large bodies
-   * by up to 4 s.
-   */
+  /** The time limit for sending this email, which files and large bodies extend by 8 s per MiB. */
   public Duration maxCallTime(Outgoing email) {
     return maxCallTime(maxCallTime, email);
   }
@@ -93,12 +87,16 @@ public final class SelectedProvider {
   }
 
   private static long bytesToUpload(Email email) {
-    int bodyBytes = email.text().getBytes(UTF_8).length + email.html().getBytes(UTF_8).length;
-    int steps = Math.min(MAX_BODY_STEPS, bodyBytes / BODY_STEP_BYTES);
-    return Attachment.totalBytes(email.attachments()) + steps * UPLOAD_BYTES_PER_SECOND;
+    long steps = bodyBytes(email) / BODY_STEP_BYTES;
+    return Attachment.totalBytes(email.attachments()) + steps * BODY_STEP_BYTES;
   }
 
-  /** The time limit for an email with this many bytes of attachments. */
+  /** The size of the text and the HTML in UTF-8. */
+  public static long bodyBytes(Email email) {
+    return (long) email.text().getBytes(UTF_8).length + email.html().getBytes(UTF_8).length;
+  }
+
+  /** The time limit for an email with this many bytes to upload. */
   public Duration maxCallTime(long bytes) {
     return extend(maxCallTime, bytes);
   }

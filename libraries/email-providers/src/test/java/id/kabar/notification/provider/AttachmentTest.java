@@ -51,8 +51,14 @@ class AttachmentTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a, 100000, 3", "a, 1048576, 7", "茶, 349526, 7", "a, 5000000, 7"})
-  void largeBodiesExtendTheTimeLimitWithinTheMarginOfAClaim(String letter, int count, int seconds) {
+  @CsvSource({
+    "a, 204800, 3",
+    "a, 1048576, 11",
+    "茶, 349526, 11",
+    "a, 4000000, 33",
+    "茶, 4000000, 45"
+  })
+  void largeBodiesExtendTheTimeLimitAsFilesDo(String letter, int count, int seconds) {
     Email email = GivenMessages.withBodies("", letter.repeat(count));
 
     assertThat(SelectedProvider.maxCallTime(Duration.ofSeconds(3), email)).hasSeconds(seconds);

@@ -25,6 +25,13 @@ public record EmailTemplate(
     List<String> required,
     List<String> warnings) {
 
+  /** The most characters that a template writes for the text and the HTML of one email. */
+  public static final int MAX_CHARACTERS =
+      Rendering.MAX_TEXT_CHARACTERS + Rendering.MAX_HTML_CHARACTERS;
+
+  /** The key of an integer in the context that lowers the limits of characters and of steps. */
+  public static final String LOWER_LIMIT = "-limit";
+
   /** The subject or a body. */
   public interface Part {
     String execute(Map<String, Object> context);

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
  */
 final class Rendering {
 
-  private static final int MAX_HTML_CHARACTERS = 4_000_000;
+  static final int MAX_HTML_CHARACTERS = 4_000_000;
 
   /** Lower, because the HTML that is derived from a text can be six times as long. */
-  private static final int MAX_TEXT_CHARACTERS = 1_000_000;
+  static final int MAX_TEXT_CHARACTERS = 1_000_000;
 
   private static final int MAX_STEPS = 1_000_000;
 
@@ -22,10 +22,12 @@ final class Rendering {
   private static final ScopedValue<Rendering> CURRENT = ScopedValue.newInstance();
 
   private final int maxCharacters;
+  private final int maxSteps;
   private int steps;
 
-  private Rendering(int maxCharacters) {
+  private Rendering(int maxCharacters, int maxSteps) {
     this.maxCharacters = maxCharacters;
+    this.maxSteps = maxSteps;
   }
 
   static EmailTemplate.Part text(Template template) {
@@ -37,7 +39,9 @@ final class Rendering {
   }
 
   private static String execute(Template template, Map<String, Object> context, int limit) {
-    return ScopedValue.where(CURRENT, new Rendering(limit))
+    int lower = (Integer) context.getOrDefault(EmailTemplate.LOWER_LIMIT, Integer.MAX_VALUE);
+    var rendering = new Rendering(Math.min(limit, lower), Math.min(MAX_STEPS, lower));
+    return ScopedValue.where(CURRENT, rendering)
         .call(() -> capture(out -> template.execute(context, out)));
   }
 
@@ -55,8 +59,8 @@ final class Rendering {
   static void count(int steps) {
     Rendering current = CURRENT.get();
     current.steps += steps;
-    if (current.steps > MAX_STEPS) {
-      throw new RenderLimitExceeded(MAX_STEPS + " steps");
+    if (current.steps > current.maxSteps) {
+      throw new RenderLimitExceeded(current.maxSteps + " steps");
     }
   }
 
