@@ -197,10 +197,11 @@ final class ErasureSql {
         and published_at >= :since
       """;
 
-  /**
-   * The row stays, because a repeated request must not take effect again. Every successful response
-   * starts with its order's id.
-   */
+  /** Every successful response starts with its order's id. */
+  static final String ORDER_OF_RESPONSE =
+      "substring(encode(substring(body for 64), 'escape') from '[0-9a-f-]{36}')";
+
+  /** The row stays, because a repeated request must not take effect again. */
   static final String RESPONSES =
       """
       update idempotent_answer
@@ -211,9 +212,9 @@ final class ErasureSql {
             when f.key <> all(:fields) then f.value
           end)::text, 'UTF8')
         from json_each(convert_from(body, 'UTF8')::json) f)
-      where status < 300
-        and substring(encode(substring(body for 64), 'escape') from '[0-9a-f-]{36}') = any(:orders)
-      """;
+      where status < 300 and %s = any(:orders)
+      """
+          .formatted(ORDER_OF_RESPONSE);
 
   /**
    * Free text of operators and of the shop, also about other customers' orders. The pattern

@@ -35,17 +35,24 @@ final class FormerAddressSql {
           + CustomerSql.HAS_ADDRESS
           + ")";
 
-  /** An order's email to another recipient does not follow the order's address. */
+  /**
+   * {@code :deliverable} is a JSON object with the current addresses, by the id of an order or of
+   * an email's event. An order's email to another recipient does not follow the order's address.
+   * The {@code case} keeps PostgreSQL from reading the payloads of other orders.
+   */
   private static final String READDRESS =
       """
       set payload = regexp_replace(
         case when payload ->> 'customerEmail' ~ :pattern
-             then replace(payload::text, (payload -> 'customerEmail')::text, to_json(:deliverable::text)::text)
+             then replace(payload::text, (payload -> 'customerEmail')::text,
+                          coalesce(:deliverable::jsonb -> id::text, :deliverable::jsonb -> aggregate_id)::text)
              else payload::text
         end, :inText, 'erased', 'g')::json
-      where (id = (select event_id from email_request where id = :id)
-          or (aggregate_id = :id::text and (payload ->> 'otherRecipient' is null or payload ->> 'customerEmail' !~ :pattern)))
-        and (payload ->> 'customerEmail' ~ :pattern or payload::text ~ :inText)
+      where case when jsonb_exists(:deliverable::jsonb, id::text)
+                   or jsonb_exists(:deliverable::jsonb, aggregate_id)
+                     and (payload ->> 'otherRecipient' is null or payload ->> 'customerEmail' !~ :pattern)
+                 then payload ->> 'customerEmail' ~ :pattern or payload::text ~ :inText
+            end
       """;
 
   static final String REPLAYED_EVENTS = "update outbox_replay_event\n" + READDRESS;
@@ -55,20 +62,22 @@ final class FormerAddressSql {
   static final String PUBLISHED_EVENTS =
       "update outbox_archive\n" + READDRESS + "and published_at >= :since";
 
+  /** {@code :current} is a JSON object with the current addresses, by the id of an order. */
   static final String RESPONSES =
       """
       update idempotent_answer
       set body = (
         select convert_to(json_object_agg(f.key,
           case
-            when f.key = 'customerEmail' and f.value #>> '{}' ~ :pattern then to_json(:current::text)
+            when f.key = 'customerEmail' and f.value #>> '{}' ~ :pattern then to_json(:current::jsonb ->> %1$s)
             else regexp_replace(f.value::text, :inText, 'erased', 'g')::json
           end)::text, 'UTF8')
         from json_each(convert_from(body, 'UTF8')::json) f)
       where status < 300
-        and substring(encode(substring(body for 64), 'escape') from '[0-9a-f-]{36}') = :id::text
+        and jsonb_exists(:current::jsonb, %1$s)
         and replace(convert_from(body, 'UTF8'), '\\"', '"') ~ :inText
-      """;
+      """
+          .formatted(ErasureSql.ORDER_OF_RESPONSE);
 
   /** The shop may have copied the address into the name or the data. */
   static final String ORDER_OR_EMAIL =

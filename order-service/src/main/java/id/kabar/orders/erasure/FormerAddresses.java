@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Removes an address from the orders and emails that now have another one, and keeps the rest. */
 record FormerAddresses(JdbcClient jdbc) {
@@ -87,24 +90,21 @@ record FormerAddresses(JdbcClient jdbc) {
   Kept erase(EmailAddress address, ExpiredOrders expired) {
     List<Found> all = find(address);
     List<Found> stored = all.stream().filter(Found::stored).toList();
-    int events = 0;
-    int responses = 0;
+    Map<String, String> patterns =
+        Map.of(
+            "pattern",
+            address.pattern(),
+            "inText",
+            new StoredAddress(address.spellings()).pattern());
+    int events = stored.isEmpty() ? 0 : readdressEvents(stored, patterns);
+    int responses = stored.isEmpty() ? 0 : readdressResponses(stored, patterns);
     for (Found found : stored) {
-      Map<String, Object> values =
-          Map.of(
-              "id", found.subject().id(),
-              "pattern", address.pattern(),
-              "inText", new StoredAddress(address.spellings()).pattern(),
-              "current", found.current().value(),
-              "deliverable", found.current().forMailServers().value(),
-              "erased", found.replacement().stored(),
-              "since", found.createdAt().minus(Erasures.CLOCK_SKEW));
-      // In the order in which events move between the tables.
-      events += jdbc.sql(FormerAddressSql.REPLAYED_EVENTS).params(values).update();
-      events += jdbc.sql(FormerAddressSql.WAITING_EVENTS).params(values).update();
-      events += jdbc.sql(FormerAddressSql.PUBLISHED_EVENTS).params(values).update();
-      responses += jdbc.sql(FormerAddressSql.RESPONSES).params(values).update();
-      jdbc.sql(FormerAddressSql.ORDER_OR_EMAIL).params(values).update();
+      jdbc.sql(FormerAddressSql.ORDER_OR_EMAIL)
+          .params(patterns)
+          .param("id", found.subject().id())
+          .param("current", found.current().value())
+          .param("erased", found.replacement().stored())
+          .update();
     }
     // Also after an earlier erasure, because the shop may still write the address into messages.
     all.forEach(found -> new MimeRecipients(jdbc, address).eraseFrom(found.subject().id()));
@@ -114,6 +114,30 @@ record FormerAddresses(JdbcClient jdbc) {
         events,
         responses,
         Stream.concat(ids(all.stream()).stream(), expired.keptIds().stream()).distinct().toList());
+  }
+
+  private int readdressEvents(List<Found> oldestFirst, Map<String, String> patterns) {
+    ObjectNode deliverable = JsonMapper.shared().createObjectNode();
+    for (Found found : oldestFirst) {
+      UUID id = found.subject().kind() == null ? found.subject().id() : found.eventIds().getFirst();
+      deliverable.put(id.toString(), found.current().forMailServers().value());
+    }
+    Map<String, Object> values = new HashMap<>(patterns);
+    values.put("deliverable", deliverable.toString());
+    values.put("since", oldestFirst.getFirst().createdAt().minus(Erasures.CLOCK_SKEW));
+    // In the order in which events move between the tables.
+    return jdbc.sql(FormerAddressSql.REPLAYED_EVENTS).params(values).update()
+        + jdbc.sql(FormerAddressSql.WAITING_EVENTS).params(values).update()
+        + jdbc.sql(FormerAddressSql.PUBLISHED_EVENTS).params(values).update();
+  }
+
+  private int readdressResponses(List<Found> stored, Map<String, String> patterns) {
+    ObjectNode current = JsonMapper.shared().createObjectNode();
+    stored.forEach(it -> current.put(it.subject().id().toString(), it.current().value()));
+    return jdbc.sql(FormerAddressSql.RESPONSES)
+        .params(patterns)
+        .param("current", current.toString())
+        .update();
   }
 
   private List<Subject> inDoubt(EmailAddress address, ExpiredOrders expired) {

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EventIds;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** In the requests, # stands for a text that is unique to the test. */
 @WholeService
@@ -63,6 +68,39 @@ class FormerAddressIT {
     assertThat(erase("right", false).text("orders")).isEqualTo("1");
     assertGone("right#", "Name #");
     assertThat(erase("wrong", true).json().get("keptIds")).isEmpty();
+  }
+
+  @Test
+  void keptOrdersGetTheirOwnAddressesInOneScanOfEachTable() {
+    Map<String, String> orders = new HashMap<>();
+    for (String name : List.of("ani", "budi")) {
+      String number = "'#" + name + "'";
+      orders.put(
+          name,
+          post("/payments", ORDER.replace("'#'", number), "Idempotency-Key", text("#" + name))
+              .text("id"));
+      post("/corrections", CORRECTION.replace("'#'", number).replace("right", name));
+    }
+    List<String> statements = new ArrayList<>();
+    JdbcClient recording =
+        sql -> {
+          statements.add(sql);
+          return JdbcClient.create(shop.sql()).sql(sql);
+        };
+
+    var kept =
+        new FormerAddresses(recording)
+            .erase(new EmailAddress(text("wrong#@example.com")), ExpiredOrders.NONE);
+
+    assertThat(List.of(kept.count(), kept.events(), kept.responses())).containsOnly(2);
+    orders.forEach(
+        (name, order) -> {
+          String address = text(name + "#@example.com");
+          assertThat(shop.inOutbox(order, "customerEmail")).containsExactly(address);
+          assertThat(shop.database().columnsWith(address)).contains("idempotent_answer.body");
+        });
+    assertThat(statements)
+        .containsOnlyOnce(FormerAddressSql.PUBLISHED_EVENTS, FormerAddressSql.RESPONSES);
   }
 
   @Test
