@@ -63,7 +63,8 @@ record ErasedCustomer(StoredAddress address, Set<UUID> orders, Set<UUID> kept) {
     return text.replaceAll(address.pattern(), "erased").getBytes(UTF_8);
   }
 
-  private boolean isTheirs(StoredEvent event, @Nullable UUID order) {
+  /** Whether the event is of one of their orders or requested emails. */
+  boolean isTheirs(StoredEvent event, @Nullable UUID order) {
     return Stream.of(order, event.uuid("emailId"))
         .anyMatch(id -> id != null && orders.contains(id));
   }

@@ -86,18 +86,23 @@ class Erasures {
     orders.refresh();
     blankReasons(Stream.concat(customer.orders().stream(), events.stream()).toList());
     Predicate<Stored<?>> theirs = row -> customer.isIn(row.payload(), row.order());
-    Consumer<Stored<UUID>> fromWaiting = eraser(customer, data::eraseWaiting, this::eraseWaiting);
+    Set<UUID> waiting = new HashSet<>();
+    Set<Long> deadLetters = new HashSet<>();
+    Consumer<Stored<UUID>> fromWaiting =
+        counter(customer, waiting)
+            .andThen(eraser(customer, data::eraseWaiting, this::eraseWaiting));
     Consumer<Stored<Long>> fromDeadLetter =
-        eraser(customer, data::eraseDeadLetter, this::eraseDeadLetter);
-    int waiting = scan(WAITING, UUID.class, LOWEST_ID, theirs, fromWaiting);
-    int deadLetters = scan(DEAD_LETTERS, Long.class, 0L, theirs, fromDeadLetter);
-    if (deadLetters > 0) { // one of them may have been replayed in between
-      waiting = Math.max(waiting, scan(WAITING, UUID.class, LOWEST_ID, theirs, fromWaiting));
+        counter(customer, deadLetters)
+            .andThen(eraser(customer, data::eraseDeadLetter, this::eraseDeadLetter));
+    scan(WAITING, UUID.class, LOWEST_ID, theirs, fromWaiting);
+    if (scan(DEAD_LETTERS, Long.class, 0L, theirs, fromDeadLetter) > 0) {
+      // One of them may have been replayed in between.
+      scan(WAITING, UUID.class, LOWEST_ID, theirs, fromWaiting);
     }
     data.eraseFromReasons(customer.address());
     // Only the list leads to an email with a former address, if a restore gave its order a new id.
     tasks.runErasures(this::eraseListed);
-    return new Counts(waiting, deadLetters);
+    return new Counts(waiting.size(), deadLetters.size());
   }
 
   /**
@@ -117,7 +122,6 @@ class Erasures {
 
   /** Returns the ids that still have a waiting email, which a shared refusal may yet delay. */
   private Set<UUID> eraseListed(List<UUID> ids) {
-    Predicate<Stored<?>> erased = row -> orders.isErased(row.order(), row.event(), row.payload());
     Set<UUID> waiting = new HashSet<>();
     Consumer<Stored<UUID>> fromWaiting =
         email -> {
@@ -126,14 +130,27 @@ class Erasures {
               .forEach(waiting::add);
         };
     blankReasons(ids); // first, because only a whole order shows which actions concerned it alone
-    scan(WAITING_OF_ERASED, ids, UUID.class, LOWEST_ID, erased, fromWaiting);
-    scan(DEAD_LETTERS_OF_ERASED, ids, Long.class, 0L, erased, this::eraseDeadLetter);
+    scan(WAITING_OF_ERASED, ids, UUID.class, LOWEST_ID, this::isListed, fromWaiting);
+    scan(DEAD_LETTERS_OF_ERASED, ids, Long.class, 0L, this::isListed, this::eraseDeadLetter);
     return waiting;
   }
 
   private void eraseFormerAddress(FormerAddress former) {
     scan(WAITING, UUID.class, LOWEST_ID, _ -> true, remover(former, data::eraseWaiting));
     scan(DEAD_LETTERS, Long.class, 0L, _ -> true, remover(former, data::eraseDeadLetter));
+  }
+
+  /** A large erasure comes in slices. Only the slice with its id counts a listed email. */
+  private <K> Consumer<Stored<K>> counter(ErasedCustomer customer, Set<K> counted) {
+    return row -> {
+      if (customer.isTheirs(StoredEvent.of(row.payload()), row.order()) || !isListed(row)) {
+        counted.add(row.id());
+      }
+    };
+  }
+
+  private boolean isListed(Stored<?> row) {
+    return orders.isErased(row.order(), row.event(), row.payload());
   }
 
   private static <K> Consumer<Stored<K>> eraser(
@@ -190,7 +207,7 @@ class Erasures {
     byte[] erased = ErasedPayload.of(payload);
     if (!Arrays.equals(erased, payload)) {
       UUID event = row.event();
-      if (event != null && !orders.isErased(row.order(), event, payload)) {
+      if (event != null && !isListed(row)) {
         orders.addErased(List.of(idToList(event, payload))); // matched only by its address
       }
       replace.accept(erased);

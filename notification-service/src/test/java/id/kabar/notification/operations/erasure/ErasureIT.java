@@ -252,6 +252,40 @@ class ErasureIT extends RunningService {
   }
 
   @Test
+  @Tag("slow")
+  void twoSlicesCountEachEmailOnceAndKeepTheKeptOne() {
+    suspendSending();
+    UUID kept = UUID.randomUUID();
+    UUID keptOrder = UUID.randomUUID();
+    UUID unknown = UUID.randomUUID();
+    pay(kept, keptOrder);
+    pay(event, order);
+    pay(unknown, UUID.randomUUID());
+    List.of(kept, event, unknown).forEach(this::awaitWaiting);
+    ORDERS.corrected(keptOrder, "right@example.com");
+    // Without its task, as if the first slice had come before the periodic erasure.
+    database.execute(
+        """
+        insert into corrected_order (order_id, erased) values ('%1$s', true);
+        delete from corrected_order_task where subject = '%1$s'
+        """
+            .formatted(order));
+    String slice = "{\"addresses\":[\"%s\"],\"kept\":[\"%s\"],\"orders\":[\"%s\"]}";
+
+    Response first = post("/erasures", slice.formatted(address, keptOrder, UUID.randomUUID()));
+    assertThat(database.columnsWith(address)).isEmpty();
+    Response second = post("/erasures", slice.formatted(address, keptOrder, order));
+
+    assertThat(List.of(first, second))
+        .map(response -> response.json().required("waiting").asInt())
+        .containsExactly(2, 1);
+    PROVIDER.reset();
+    activateSending();
+    awaitSent(kept);
+    assertNotMailed();
+  }
+
+  @Test
   void repeatedErasureOfAFormerAddressReachesOnlyTheKeptOrders() {
     PROVIDER.answers(422);
     pay(event, order);
