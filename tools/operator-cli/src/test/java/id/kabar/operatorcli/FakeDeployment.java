@@ -27,6 +27,15 @@ public final class FakeDeployment implements AutoCloseable {
   /** The response that is sent with HTTP 400. */
   public static final String BAD_REQUEST = "{\"status\": 400}";
 
+  /** The response that is sent with HTTP 504. */
+  public static final String GATEWAY_TIMEOUT = "{\"status\": 504}";
+
+  /** Closes the connection instead of responding. */
+  public static final String NO_RESPONSE = "no response";
+
+  private static final Map<String, Integer> STATUSES =
+      Map.of(NOT_FOUND, 404, BAD_REQUEST, 400, GATEWAY_TIMEOUT, 504);
+
   private final HttpServer server;
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -78,9 +87,11 @@ public final class FakeDeployment implements AutoCloseable {
           "%s %s %s".formatted(exchange.getRequestMethod(), exchange.getRequestURI(), body).strip();
       requests.add(request);
       String response = responses.apply(request);
+      if (response.equals(NO_RESPONSE)) {
+        return;
+      }
       byte[] bytes = response.getBytes(UTF_8);
-      exchange.sendResponseHeaders(
-          Map.of(NOT_FOUND, 404, BAD_REQUEST, 400).getOrDefault(response, 200), bytes.length);
+      exchange.sendResponseHeaders(STATUSES.getOrDefault(response, 200), bytes.length);
       exchange.getResponseBody().write(bytes);
     }
   }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +31,10 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param service its base URL
  * @param headers sent with every request
- * @param timeout how long to wait for a response
+ * @param timeout how long to wait for a response; null for no limit
  */
 public record ServiceClient(
-    URI service, Map<String, String> headers, Duration timeout, HttpClient http) {
+    URI service, Map<String, String> headers, @Nullable Duration timeout, HttpClient http) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final HttpClient HTTP = httpClient().build();
@@ -63,7 +64,7 @@ public record ServiceClient(
     return with("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
   }
 
-  public ServiceClient withTimeout(Duration timeout) {
+  public ServiceClient withTimeout(@Nullable Duration timeout) {
     return new ServiceClient(service, headers, timeout, http);
   }
 
@@ -163,7 +164,6 @@ public record ServiceClient(
   public Response call(String method, String path, @Nullable Object body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(service + path))
-            .timeout(timeout)
             .header("Accept", "application/json, */*")
             .header("Content-Type", "application/json")
             .method(
@@ -173,6 +173,7 @@ public record ServiceClient(
                   case String json -> BodyPublishers.ofString(json);
                   default -> BodyPublishers.ofString(JSON.writeValueAsString(body));
                 });
+    Optional.ofNullable(timeout).ifPresent(request::timeout);
     headers.forEach(request::header);
     String call = "%s %s%s".formatted(method, service, path);
     try {

@@ -1,23 +1,27 @@
 package id.kabar.operatorcli.orders;
 
+import static java.util.stream.Collectors.joining;
+
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
+import java.net.ConnectException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 @Command(
@@ -40,6 +44,15 @@ public final class Erase implements Callable<Integer> {
           "/orderService/answers",
           "/notificationService/waiting",
           "/notificationService/letters");
+
+  /** Leaves over half of the 2 MiB that notification-service accepts for the kept ids. */
+  private static final int SLICE = 10_000;
+
+  private static final String RESPONSE_LOST =
+      """
+      The erasure may have finished in order-service, or may still be running. Repeat this command in either case.
+      The repeat cannot find the orders and emails that are already erased, so it neither counts nor lists them, and may match nothing.
+      Kabar still stops and erases their waiting emails. Support's reasons about emails that belong to other customers' orders can remain.""";
 
   @Mixin private OperatorCall call = new OperatorCall();
 
@@ -79,15 +92,17 @@ public final class Erase implements Callable<Integer> {
           "--require-match needs an erasure, because --dry-run searches only the orders and requested emails.");
     }
     try (Deployment deployment = call.deployment()) {
-      ServiceClient orders = deployment.operator(OperatorApi.ORDER_SERVICE);
+      // A timeout would not stop order-service, and only its response has the erased ids.
+      ServiceClient orders = deployment.operator(OperatorApi.ORDER_SERVICE).withTimeout(null);
       if (dryRun) {
         ErasurePreview preview = ErasurePreview.of(orders, address, scope.formerOnly);
         call.print(preview.response(), _ -> preview.print(scope));
         return 0;
       }
-      ServiceClient notifications = deployment.operator(OperatorApi.NOTIFICATION_SERVICE);
+      ServiceClient notifications =
+          deployment.operator(OperatorApi.NOTIFICATION_SERVICE).withTimeout(null);
       decide(orders, address, scope, terminal());
-      ObjectNode result = erase(orders, notifications);
+      ObjectNode result = Terminal.showingTime("Erasing", () -> erase(orders, notifications));
       boolean matched = COUNTS.stream().anyMatch(count -> result.at(count).asLong(0) > 0);
       call.print(result.put("matched", matched), this::print);
       return requireMatch && !matched ? 1 : 0;
@@ -117,30 +132,73 @@ public final class Erase implements Callable<Integer> {
 
   private ObjectNode erase(ServiceClient orders, ServiceClient notifications) {
     // First, because this alone stops the emails, also of a notification-service that starts later.
-    JsonNode erased =
-        orders.post(
-            scope.formerOnly ? "/erasures/former-only" : "/erasures",
-            scope.all
-                ? Map.of("address", address, "formerOnly", false)
-                : Map.of("address", address));
-    ObjectNode request = JsonMapper.shared().createObjectNode();
-    request.set("addresses", erased.required("addresses"));
-    ArrayNode ids = request.putArray("orders");
-    erased.required("orderIds").forEach(ids::add);
-    erased.path("emailIds").forEach(ids::add);
-    erased.path("keptIds").forEach(request.putArray("kept")::add);
-    erased.path("emailEventIds").forEach(request.putArray("events")::add);
-    ObjectNode result = JsonMapper.shared().createObjectNode();
-    result.set("orderService", erased);
+    JsonNode erased = eraseInOrderService(orders);
+    ObjectNode result = JsonMapper.shared().createObjectNode().set("orderService", erased);
+    return result.set("notificationService", eraseInSlices(notifications, slices(erased)));
+  }
+
+  private JsonNode eraseInOrderService(ServiceClient orders) {
+    ServiceClient.Response response;
     try {
-      return result.set("notificationService", notifications.post("/erasures", request));
+      response =
+          orders.call(
+              "POST",
+              scope.formerOnly ? "/erasures/former-only" : "/erasures",
+              scope.all
+                  ? Map.of("address", address, "formerOnly", false)
+                  : Map.of("address", address));
+      if (response.status() >= 500) { // such as a proxy's timeout
+        response.orFail();
+      }
+    } catch (ServerFailed e) {
+      boolean sent = !(e.getCause() instanceof ConnectException);
+      throw sent ? new ServerFailed(e.getMessage() + "\n" + RESPONSE_LOST, e) : e;
+    }
+    return response.orFail().json();
+  }
+
+  /** Each has all kept ids, or it would erase a kept order's email that has the address. */
+  private static List<ObjectNode> slices(JsonNode erased) {
+    List<JsonNode> orders =
+        Stream.concat(
+                erased.required("orderIds").valueStream(), erased.path("emailIds").valueStream())
+            .toList();
+    List<ObjectNode> requests = new ArrayList<>();
+    // Each event belongs to one of the emails, so there are never more events than orders.
+    for (int first = 0; first == 0 || first < orders.size(); first += SLICE) {
+      ObjectNode request = JsonMapper.shared().createObjectNode();
+      request.set("addresses", erased.required("addresses"));
+      orders.stream().skip(first).limit(SLICE).forEach(request.putArray("orders")::add);
+      erased.path("keptIds").forEach(request.putArray("kept")::add);
+      Stream<JsonNode> events = erased.path("emailEventIds").valueStream();
+      events.skip(first).limit(SLICE).forEach(request.putArray("events")::add);
+      requests.add(request);
+    }
+    return requests;
+  }
+
+  /** Returns the last response, with the counts of all. */
+  private JsonNode eraseInSlices(ServiceClient notifications, List<ObjectNode> remaining) {
+    ObjectNode total = JsonMapper.shared().createObjectNode();
+    try {
+      for (; !remaining.isEmpty(); remaining.removeFirst()) {
+        ObjectNode response = notifications.post("/erasures", remaining.getFirst()).asObject();
+        long waiting = total.path("waiting").asLong(0) + response.path("waiting").asLong(0);
+        long letters = total.path("letters").asLong(0) + response.path("letters").asLong(0);
+        total =
+            response
+                .put("waiting", waiting)
+                .put("letters", letters)
+                .put("matched", waiting + letters > 0);
+      }
+      return total;
     } catch (ServerFailed e) {
       throw new ServerFailed(
-          "%s, but the erasure is incomplete: %s%nTo finish it, POST this to /erasures of notification-service: %s"
+          "%s, but the erasure is incomplete: %s%nTo finish it, POST each of these lines to /erasures of notification-service:%n%s"
               .formatted(
                   scope.formerOnly ? "order-service erased the address" : "The orders were erased",
                   e.getMessage(),
-                  request),
+                  remaining.stream().map(JsonNode::toString).collect(joining("\n"))),
           e);
     }
   }

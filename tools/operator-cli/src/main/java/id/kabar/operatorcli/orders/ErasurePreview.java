@@ -22,8 +22,9 @@ record ErasurePreview(JsonNode response) {
       "These orders are unpaid or unshipped, and get no more emails after the erasure:";
 
   static ErasurePreview of(ServiceClient orders, String address, boolean formerOnly) {
+    Map<String, ?> request = Map.of("address", address, "formerOnly", formerOnly);
     return new ErasurePreview(
-        orders.post("/erasures/preview", Map.of("address", address, "formerOnly", formerOnly)));
+        Terminal.showingTime("Searching", () -> orders.post("/erasures/preview", request)));
   }
 
   boolean hasFormer() {

@@ -1,8 +1,14 @@
 package id.kabar.operatorcli.output;
 
+import java.io.Console;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Formatter;
 import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +60,29 @@ public final class Terminal {
   /** A remark that must not become part of the output. */
   public static void note(String format, @Nullable Object... values) {
     print(System.err, format, values);
+  }
+
+  /** Runs the work. On a terminal, a line shows the elapsed time until the work ends. */
+  public static <T> T showingTime(String activity, Supplier<T> work) {
+    Console console = System.console();
+    return console != null && console.isTerminal()
+        ? showingTime(console.writer(), activity, work)
+        : work.get();
+  }
+
+  static <T> T showingTime(PrintWriter terminal, String activity, Supplier<T> work) {
+    long begun = System.nanoTime();
+    Runnable show =
+        () -> {
+          long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
+          terminal.printf("\r%s: %s s", activity, seconds).flush();
+        };
+    try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+      var _ = timer.scheduleAtFixedRate(show, 0, 1, TimeUnit.SECONDS);
+      return work.get();
+    } finally {
+      terminal.printf("\r%60s\r", "").flush();
+    }
   }
 
   /** Such as "1 email" or "2 emails". */

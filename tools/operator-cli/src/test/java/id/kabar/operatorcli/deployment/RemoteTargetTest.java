@@ -164,7 +164,8 @@ class RemoteTargetTest {
         .asString()
         .contains("/erasures")
         .doesNotContain("preview");
-    assertThat(run.errors()).contains("The orders were erased", "POST this to /erasures");
+    assertThat(run.errors())
+        .contains("The orders were erased", "POST each of these lines to /erasures");
     assertThat(run.code()).isOne();
   }
 

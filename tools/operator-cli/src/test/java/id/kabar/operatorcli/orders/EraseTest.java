@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import id.kabar.operatorcli.CommandRun;
 import id.kabar.operatorcli.FakeDeployment;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @ResourceLock(Resources.SYSTEM_OUT)
 class EraseTest {
@@ -24,6 +31,8 @@ class EraseTest {
       {"former": [{"orderNumber": "INV-1"}, {"id": "7", "orderNumber": null}, {"kind": "notice", "key": "K"}],
        "orders": 2, "emails": 1, "addresses": [], "orderIds": []}
       """;
+
+  private static final JsonMapper JSON = JsonMapper.shared();
 
   private final List<String> questions = new ArrayList<>();
 
@@ -87,6 +96,80 @@ class EraseTest {
 
       assertThat(deployment.requests().getLast()).endsWith("\"kept\":[],\"events\":[\"e\"]}");
     }
+  }
+
+  @Test
+  void everySliceHasTheAddressesAndAllKeptIds() throws IOException {
+    String slice = "{\"waiting\": 2, \"letters\": 1, \"matched\": true}";
+    String last = "{\"waiting\": 0, \"letters\": 0, \"matched\": false}";
+    try (var deployment = withThreeSlices(request -> request.contains("20000") ? last : slice)) {
+      var result =
+          deployment.kabar("erase", "--address", "a@example.com", "--former-only", "--json");
+
+      assertThat(deployment.requests().stream().skip(1))
+          .map(request -> JSON.readTree(request.substring("POST /erasures ".length())))
+          .map(EraseTest::summary)
+          .containsExactly(
+              "1 address, 10001 kept, 10000 orders from 0, 10000 events from 0",
+              "1 address, 10001 kept, 10000 orders from 10000, 1 events from 10000",
+              "1 address, 10001 kept, 1 orders from 20000, 0 events from none");
+      assertThat(JSON.readTree(result.output()).path("notificationService"))
+          .hasToString("{\"waiting\":4,\"letters\":2,\"matched\":true}");
+    }
+  }
+
+  @Test
+  void failedSliceIsPrintedWithTheRemainingOnes() throws IOException {
+    try (var deployment =
+        withThreeSlices(
+            request -> request.contains("15000") ? FakeDeployment.GATEWAY_TIMEOUT : "{}")) {
+      var result = deployment.kabar("erase", "--address", "a@example.com", "--former-only");
+
+      assertThat(result.code()).isOne();
+      assertThat(result.errors().lines().filter(line -> line.startsWith("{")))
+          .map(line -> summary(JSON.readTree(line)))
+          .containsExactly(
+              "1 address, 10001 kept, 10000 orders from 10000, 1 events from 10000",
+              "1 address, 10001 kept, 1 orders from 20000, 0 events from none");
+    }
+  }
+
+  @Test
+  void noStepHasTheTimeoutOfOtherCommands() throws IOException {
+    try (var deployment = new FakeDeployment("{\"addresses\": [], \"orderIds\": []}")) {
+      var result =
+          CommandRun.kabar(
+              Map.of(),
+              _ -> deployment.client().withTimeout(Duration.ofNanos(1)),
+              new String[] {"erase", "--address", "a@example.com"});
+
+      assertThat(result.code()).as(result.errors()).isZero();
+      assertThat(deployment.requests()).hasSize(3);
+    }
+  }
+
+  @Test
+  void lostResponseOfOrderServiceRequiresARepeat() throws IOException {
+    for (String lost : List.of(FakeDeployment.NO_RESPONSE, FakeDeployment.GATEWAY_TIMEOUT)) {
+      try (var deployment = new FakeDeployment(lost)) {
+        var result = deployment.kabar("erase", "--address", "a@example.com", "--all");
+
+        assertThat(result.code()).isOne();
+        assertThat(result.errors()).contains("may have finished", "Repeat", "cannot find");
+      }
+    }
+  }
+
+  @Test
+  void rejectedOrUnsentRequestHasNotFinished() throws IOException {
+    String[] erase = {"erase", "--address", "a@example.com", "--all"};
+    var deployment = new FakeDeployment(FakeDeployment.BAD_REQUEST);
+    try (deployment) {
+      assertThat(deployment.kabar(erase).errors()).contains("400").doesNotContain("finished");
+    }
+    assertThat(deployment.kabar(erase).errors())
+        .contains("cannot connect")
+        .doesNotContain("finished");
   }
 
   @Test
@@ -228,6 +311,31 @@ class EraseTest {
 
       assertThat(result.output()).contains("1\\u009B\\u202E");
     }
+  }
+
+  /** The ids are numbers, so that a test can tell where a slice begins. */
+  private static FakeDeployment withThreeSlices(UnaryOperator<String> notificationService)
+      throws IOException {
+    String erased =
+        """
+        {"addresses": ["a@example.com"], "orderIds": [0], "emailIds": %s, "emailEventIds": %s, "keptIds": %2$s}
+        """
+            .formatted(
+                IntStream.rangeClosed(1, 20_000).boxed().toList(),
+                IntStream.rangeClosed(0, 10_000).boxed().toList());
+    return new FakeDeployment(
+        request -> request.contains("former-only") ? erased : notificationService.apply(request));
+  }
+
+  private static String summary(JsonNode request) {
+    return "%s address, %s kept, %s orders from %s, %s events from %s"
+        .formatted(
+            request.path("addresses").size(),
+            request.path("kept").size(),
+            request.path("orders").size(),
+            request.at("/orders/0").asString("none"),
+            request.path("events").size(),
+            request.at("/events/0").asString("none"));
   }
 
   /** Returns the scope that results from typing this at each question. */
