@@ -112,11 +112,11 @@ class LargeEmailLimits {
   }
 
   synchronized void onFinished(ClaimedEmail email) {
-    rendered.remove(email.eventId());
     if (email.attachmentBytes() != null) {
       sizes.remove(email.attachmentBytes());
     }
     if (email.lane().isLarge()) {
+      rendered.remove(email.eventId());
       largeEmails--;
       largeBytes -= bytes(email);
     }

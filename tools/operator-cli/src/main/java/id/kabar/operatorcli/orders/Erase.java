@@ -9,6 +9,7 @@ import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
 import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -151,8 +152,10 @@ public final class Erase implements Callable<Integer> {
         response.orFail();
       }
     } catch (ServerFailed e) {
-      boolean sent = !(e.getCause() instanceof ConnectException);
-      throw sent ? new ServerFailed(e.getMessage() + "\n" + RESPONSE_LOST, e) : e;
+      throw switch (e.getCause()) {
+        case ConnectException _, HttpConnectTimeoutException _ -> e; // nothing was sent
+        case null, default -> new ServerFailed(e.getMessage() + "\n" + RESPONSE_LOST, e);
+      };
     }
     return response.orFail().json();
   }
