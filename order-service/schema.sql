@@ -255,6 +255,7 @@ CREATE INDEX email_request_by_search_reference ON email_request (lower(ltrim(ref
 CREATE INDEX email_request_by_search_text ON email_request (lower(ltrim(key, '# ')));
 CREATE INDEX email_request_of_concerned ON email_request (lower(concerns)) WHERE (concerns IS NOT NULL);
 CREATE INDEX email_request_of_order ON email_request (order_id) WHERE (order_id IS NOT NULL);
+CREATE INDEX email_request_of_order_by_time ON email_request (created_at, id) WHERE (order_id IS NOT NULL);
 CREATE INDEX email_request_of_recipient ON email_request (lower(recipient));
 CREATE INDEX email_request_with_data ON email_request (created_at) WHERE (data IS NOT NULL);
 CREATE INDEX email_request_with_international_address ON email_request (id)
@@ -1053,7 +1054,8 @@ from (values
 	('orders_with_personal_data', 'orders',
 		$$(created_at, id) where customer_email not in ('erased@kabar.invalid', 'expired@kabar.invalid')$$),
 	('email_request_with_personal_data', 'email_request',
-		$$(created_at, id) where recipient not in ('erased@kabar.invalid', 'expired@kabar.invalid')$$)
+		$$(created_at, id) where recipient not in ('erased@kabar.invalid', 'expired@kabar.invalid')$$),
+	('email_request_of_order_by_time', 'email_request', '(created_at, id) where order_id is not null')
 ) as wanted (name, relation, content)
 where not exists (select from pg_index where indexrelid = to_regclass(name) and indisvalid);
 

@@ -43,6 +43,7 @@ public enum Problem {
       HttpStatus.UNSUPPORTED_MEDIA_TYPE, "The body has an unsupported media type"),
   IDEMPOTENCY_KEY_REUSED(HttpStatus.UNPROCESSABLE_CONTENT, "The key belongs to another request"),
   EVENT_TOO_LARGE(HttpStatus.UNPROCESSABLE_CONTENT, "The order's event is too large"),
+  ORDER_TOO_LARGE(HttpStatus.UNPROCESSABLE_CONTENT, "The order is too large to export"),
   INTERNAL_ERROR(HttpStatus.INTERNAL_SERVER_ERROR, "Internal server error"),
   OVERLOADED(HttpStatus.SERVICE_UNAVAILABLE, "The service is overloaded"),
   DATABASE_UNAVAILABLE(HttpStatus.SERVICE_UNAVAILABLE, "The database is not available");

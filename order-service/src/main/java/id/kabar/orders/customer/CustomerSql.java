@@ -3,16 +3,18 @@ package id.kabar.orders.customer;
 /** The statements about a customer's addresses that several packages share. */
 public final class CustomerSql {
 
+  /** Narrows the rows to those whose address may be a spelling that is not in ASCII. */
+  public static final String MAY_HAVE_INTERNATIONAL_ADDRESS =
+      "(customer_email || lower(customer_email) ~ '[^ -~]' and address_key(customer_email) = any(address_keys(:spellings)))";
+
   /**
    * Takes {@link EmailAddress#spellings()} and {@link EmailAddress#pattern()}. The pattern decides;
    * the conditions before it only narrow the rows through two indexes.
    */
   public static final String HAS_ADDRESS =
-      """
-      (lower(customer_email) in (:spellings)
-          or (customer_email || lower(customer_email) ~ '[^ -~]' and address_key(customer_email) = any(address_keys(:spellings))))
-        and customer_email ~ :pattern
-      """;
+      "(lower(customer_email) in (:spellings) or "
+          + MAY_HAVE_INTERNATIONAL_ADDRESS
+          + ") and customer_email ~ :pattern\n";
 
   /** The same for an order that had the address before a correction. */
   public static final String HAD_ADDRESS =

@@ -1,6 +1,7 @@
 package id.kabar.orders.erasure;
 
 import id.kabar.orders.attachment.AttachmentSql;
+import id.kabar.orders.customer.CustomerSql;
 
 /**
  * The statements of {@link Exports}. A page has a row for everything that an erasure would find,
@@ -13,7 +14,22 @@ final class ExportSql {
       " (o.customer_email ~ :pattern and failed_corrections(o.order_number) = '{}') ";
 
   private static final String PAGE =
-      " where (created_at, id::uuid) > (:afterTime, :afterId) order by created_at, id::uuid limit :limit";
+      " where (created_at, id) > (:afterTime, :afterId) order by created_at, id limit :limit";
+
+  /**
+   * The rows of a table that have the address, as in {@link CustomerSql#HAS_ADDRESS}, or at least
+   * those of the page. The planner expects few rows for an address, and would sort them all if it
+   * could see the limit.
+   */
+  private static final String WITH_ADDRESS =
+      """
+      select id, created_at from unnest(array[:spellings]) spelling, lateral (
+        select id, created_at from %1$s
+        where lower(customer_email collate "C") = spelling and (created_at, id) > (:afterTime, :afterId)
+        order by created_at fetch first (select :limit) rows with ties) oldest
+      union select id, created_at from %1$s where customer_email ~ :pattern and
+      """
+          + CustomerSql.MAY_HAVE_INTERNATIONAL_ADDRESS;
 
   private static final String FILES_OF_EVENT =
       " array(select name from attachment a where a.event_id = e.event_id and name is not null and position < "
@@ -23,7 +39,19 @@ final class ExportSql {
   /** A payment of 0.1.0 has no event id. An order without a number is known by its id. */
   static final String ORDERS =
       """
-      select page.*, o.former_emails as other_addresses, null::uuid as message_event, case when
+      select page.*, other_addresses, null::uuid as message_event,
+        case when octet_length(entry) <= :maxBytes then entry end as entry,
+        case when octet_length(entry) > :maxBytes then number end as oversized_order
+      from (select id, created_at from (
+      """
+          + WITH_ADDRESS.formatted("orders")
+          + " union select id, created_at from orders where "
+          + CustomerSql.HAD_ADDRESS
+          + ") found"
+          + PAGE
+          + """
+      ) page, lateral (
+      select former_emails as other_addresses, coalesce(order_number, id::text) as number, case when
       """
           + IS_THEIR_ORDER
           + """
@@ -72,13 +100,10 @@ final class ExportSql {
             union all select 'refund', event_id, created_at from refund where order_id = o.id
             union all select 'shipment', event_id, created_at from shipment where order_id = o.id
             union all select 'tracking', event_id, created_at from tracking_update where order_id = o.id) e
-          order by at)) end as entry
-      from (select id::uuid, created_at from (
-      """
-          + ErasureSql.ORDERS_OF
-          + ") found"
-          + PAGE
-          + ") page join orders o using (id) order by page.created_at, id";
+          order by at))::text end as entry
+      from orders o where id = page.id offset 0) built
+      order by page.created_at, page.id
+      """;
 
   /**
    * An email is theirs if it was requested for them, and support has not sent it elsewhere since.
@@ -86,7 +111,7 @@ final class ExportSql {
    */
   static final String REQUESTED_EMAILS =
       """
-      select page.*, o.former_emails || r.former_emails as other_addresses,
+      select page.*, o.former_emails || r.former_emails as other_addresses, null as oversized_order,
         case when is_shown and message then e.event_id end as message_event,
         case when case when e.recipient is null then of_their_order
                        else e.recipient ~ :pattern and coalesce(r.recipient ~ :pattern, true) end
@@ -106,19 +131,26 @@ final class ExportSql {
           + FILES_OF_EVENT
           + """
           end, 'event', json_build_object('id', e.event_id, 'at', e.created_at)) end as entry
-      from (select id::uuid, created_at from (
-        select id::text, created_at from email_request where order_id in (select id::uuid from (
+      from (select id, created_at from ((select id, created_at from (
+        select id, created_at from email_request where order_id is not null and order_id in (select id from orders where
       """
-          + ErasureSql.ORDERS_OF
-          + ") orders) union select id, created_at from ("
-          + ErasureSql.EMAILS_TO
-          + ") emails) found"
+          + CustomerSql.HAD_ADDRESS
+          + "or "
+          + CustomerSql.HAS_ADDRESS
+          + ")) of_orders"
+          + PAGE
+          + ") union "
+          + WITH_ADDRESS.formatted(
+              "(select id, created_at, recipient as customer_email from email_request) email")
+          + " union select id, created_at from email_request where recipient <> 'erased@kabar.invalid' and id = any(array("
+          + CustomerSql.RELATED_EMAILS
+          + "))) found"
           + PAGE
           + """
       ) page
-      join email_request e using (id)
-      left join orders o on o.id = e.order_id
-      left join email_redirect r on r.email_id = e.id
+      cross join lateral (select * from email_request where id = page.id offset 0) e
+      left join lateral (select * from orders where id = e.order_id offset 0) o on true
+      left join lateral (select * from email_redirect where email_id = e.id offset 0) r on true
       cross join lateral (select
       """
           + IS_THEIR_ORDER

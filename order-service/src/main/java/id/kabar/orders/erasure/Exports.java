@@ -3,6 +3,7 @@ package id.kabar.orders.erasure;
 import static tools.jackson.databind.DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS;
 
 import id.kabar.orders.api.InvalidValue;
+import id.kabar.orders.api.Problem;
 import id.kabar.orders.attachment.AttachmentSql;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.support.addresses.StoredAddress;
@@ -16,10 +17,12 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.ResultSetExtractor;
+import org.postgresql.PGStatement;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -27,6 +30,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.POJONode;
+import tools.jackson.databind.util.RawValue;
 
 /** Reads what an erasure would find, in pages, and omits whatever may be another person's. */
 @Service
@@ -46,6 +51,9 @@ class Exports {
 
   /** A page ends with the entry that exceeds this. */
   private static final int MAX_CHARACTERS = 1_000_000;
+
+  /** The CLI parses a page, and its tree can take thirty times the memory of the text. */
+  private static final int MAX_ORDER_MIB = 4;
 
   private static final ObjectReader JSON = JsonMapper.shared().reader(USE_BIG_DECIMAL_FOR_FLOATS);
 
@@ -84,25 +92,34 @@ class Exports {
     }
   }
 
-  private final JdbcClient jdbc;
+  private final NamedParameterJdbcTemplate jdbc;
 
-  Exports(JdbcClient jdbc) {
+  Exports(NamedParameterJdbcTemplate jdbc) {
     this.jdbc = jdbc;
   }
 
   /** Without a transaction, the driver would fetch all rows at once, however large they are. */
   @Transactional(readOnly = true)
   Page page(String query, EmailAddress customer, Position after) {
-    ResultSetExtractor<Page> untilFull = rows -> read(rows, customer);
-    return jdbc.sql(query)
-        .withFetchSize(20)
-        .param("spellings", customer.spellings())
-        .param("pattern", customer.pattern())
-        .param("orders", new String[0])
-        .param("afterTime", after.createdAt())
-        .param("afterId", after.id())
-        .param("limit", MAX_ROWS)
-        .query(untilFull);
+    Map<String, Object> parameters =
+        Map.of(
+            "spellings", customer.spellings(),
+            "pattern", customer.pattern(),
+            "maxBytes", MAX_ORDER_MIB << 20,
+            "afterTime", after.createdAt(),
+            "afterId", after.id(),
+            "limit", MAX_ROWS);
+    return jdbc.execute(
+        query,
+        parameters,
+        statement -> {
+          // A reused plan would ignore how many of the orders are the customer's.
+          statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+          statement.setFetchSize(5); // each may be an order of the maximum size
+          try (ResultSet rows = statement.executeQuery()) {
+            return read(rows, customer);
+          }
+        });
   }
 
   private Page read(ResultSet rows, EmailAddress customer) throws SQLException {
@@ -110,14 +127,22 @@ class Exports {
     int notIncluded = 0;
     long characters = 0;
     while (rows.next()) {
+      String oversized = rows.getString("oversized_order");
+      if (oversized != null) {
+        throw Problem.ORDER_TOO_LARGE.exception(
+            "Order %s cannot be exported, because it exceeds %s MiB with its parcels and refunds."
+                .formatted(oversized, MAX_ORDER_MIB));
+      }
       String entry = rows.getString("entry");
       if (entry == null) {
         notIncluded++;
       } else {
-        entry = withMessage(entry, rows.getObject("message_event", UUID.class));
+        UUID message = rows.getObject("message_event", UUID.class);
+        entry = message == null ? entry : withMessage(entry, message);
         characters += entry.length();
-        entries.add(
-            JSON.readTree(withoutOthers(entry, rows.getArray("other_addresses"), customer)));
+        entry = withoutOthers(entry, rows.getArray("other_addresses"), customer);
+        // An order's tree may not fit the heap. A message may have characters that need an escape.
+        entries.add(message == null ? new POJONode(new RawValue(entry)) : JSON.readTree(entry));
       }
       if (entries.size() + notIncluded == MAX_ROWS || characters > MAX_CHARACTERS) {
         String next =
@@ -128,12 +153,10 @@ class Exports {
     return new Page(entries, notIncluded, 0, null);
   }
 
-  private String withMessage(String entry, @Nullable UUID event) {
-    if (event == null) {
-      return entry;
-    }
+  private String withMessage(String entry, UUID event) {
     ObjectNode content =
-        jdbc.sql(ExportSql.MESSAGE)
+        JdbcClient.create(jdbc)
+            .sql(ExportSql.MESSAGE)
             .param(event)
             .query(
                 (row, _) ->

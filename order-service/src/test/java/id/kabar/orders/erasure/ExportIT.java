@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -262,6 +263,52 @@ class ExportIT {
       assertThat(orders.pages()).isEqualTo(3);
     } finally {
       shop.sql().update("delete from orders where customer_email = ?", text("ani#@example.com"));
+    }
+  }
+
+  @Test
+  void pagesMergeAllSpellingsOldestFirst() {
+    shop.sql()
+        .update(
+            """
+            insert into orders (id, version, order_number, customer_email, total_amount, currency, status, created_at)
+            select gen_random_uuid(), 0, ? || n, format((array['zoé%s', 'ZOÉ%s', '"Zoé%s"'])[n % 3 + 1], ?) || '@example.com',
+                   9, 'IDR', 'PENDING', now() + n * interval '1 millisecond'
+            from generate_series(1, 1100) n
+            """,
+            unique, unique);
+    try {
+      assertThat(export("zoé#", "orders").entries().findValuesAsString("orderNumber"))
+          .isEqualTo(IntStream.rangeClosed(1, 1100).mapToObj(n -> unique + n).toList());
+    } finally {
+      shop.sql().update("delete from orders where starts_with(order_number, ?)", unique);
+    }
+  }
+
+  @Test
+  void orderAboveFourMebibytesFailsTheExport() {
+    String order = pay("N#", "ani#", "'customerName': 'Ani 🌸'");
+    String parcels =
+        """
+        insert into shipment (event_id, order_id, reference, sequence, created_at, details)
+        select gen_random_uuid(), ?::uuid, n, n + 1, now(), json_build_object('data', repeat('é', 50000))
+        from generate_series(?, ?) n
+        """;
+    try {
+      shop.sql().update(parcels, order, 1, 41);
+      JsonNode exported = export("ani#", "orders").entries().required(0);
+      assertThat(exported.required("parcels")).hasSize(41);
+      assertThat(exported.required("customerName").asString()).isEqualTo("Ani 🌸");
+
+      shop.sql().update(parcels, order, 42, 42);
+      String request = text("{'address': 'ani#@example.com', 'list': 'orders'}");
+      Shop.Response response = shop.post("/erasures/export", request, Shop.operator());
+
+      assertThat(response.status()).isEqualTo(422);
+      assertThat(response.type()).isEqualTo("order-too-large");
+      assertThat(response.text("detail")).contains(text("N#"), "4 MiB");
+    } finally {
+      shop.sql().update("delete from shipment where order_id = ?::uuid", order);
     }
   }
 

@@ -400,6 +400,32 @@ class InputLimitsIT {
     }
   }
 
+  /** Ten orders, whose parcels have 32 KiB of empty objects each. */
+  @ParameterizedTest(name = "{0} parcels")
+  @CsvSource({"125, 200", "1250, 422"})
+  @Order(7)
+  void exportOfLargeOrders(int parcels, int status) {
+    kabar
+        .databases()
+        .jdbc(kabar.stack().jdbcUrl("orders"))
+        .sql(
+            """
+            with placed as (
+              insert into orders (id, version, customer_email, total_amount, currency, status, created_at)
+              select gen_random_uuid(), 0, ?, 1, 'EUR', 'PENDING', now() from generate_series(1, 10)
+              returning id)
+            insert into shipment (event_id, order_id, reference, sequence, created_at, details)
+            select gen_random_uuid(), id, n, n, now(), cast('{"data":{"€":[' || repeat('{},', 10900) || '{}]}}' as json)
+            from placed, generate_series(1, ?) n
+            """)
+        .params(customer, parcels)
+        .update();
+
+    ServiceClient.asOperator(kabar.stack().orders(), kabar.stack().operatorPassword())
+        .call("POST", "/erasures/export", Map.of("address", customer, "list", "orders"))
+        .expect(status);
+  }
+
   @ParameterizedTest(name = "{0} in {1}")
   @CsvSource({
     "value, order.paid",
