@@ -9,6 +9,7 @@ import id.kabar.operatorcli.request.PointInTime;
 import id.kabar.serviceclient.ServiceClient;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -18,6 +19,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class WaitingSelection extends OperatorCall.Request {
 
   private static final String PATH = "/waiting-emails/discard";
+
+  /** Each request reads all emails of its period, so a period with more than this is halved. */
+  private static final int MAX_REREAD = 10_000;
 
   @Option(names = "--kind", description = "Discard the emails of this kind, such as low-stock.")
   @Nullable String kind;
@@ -64,19 +68,29 @@ final class WaitingSelection extends OperatorCall.Request {
   /** Emails that arrive after the first request stay queued. */
   private JsonNode inBatches(ServiceClient service) {
     ObjectNode total = (ObjectNode) service.post(PATH, this);
-    JsonNode batch = total;
-    while (!dryRun
-        && count(batch, "remaining") > 0
-        && count(batch, "inFlight") + count(batch, "remaining") < count(batch, "matched")) {
-      until = afterNewest(total);
-      batch = service.post(PATH, this);
-      total
-          .put("discarded", count(total, "discarded") + count(batch, "discarded"))
-          .put("inFlight", count(batch, "inFlight"))
-          .put("remaining", count(batch, "remaining"))
-          .put("pendingDeadLetters", count(batch, "pendingDeadLetters"));
+    long remaining = dryRun ? 0 : count(total, "remaining");
+    if (remaining == 0 || count(total, "inFlight") + remaining >= count(total, "matched")) {
+      return total;
     }
+    total.put("inFlight", 0).put("remaining", 0);
+    Instant end = afterNewest(total);
+    if (remaining > MAX_REREAD && !total.required("oldest").equals(total.required("newest"))) {
+      Instant oldest = Instant.parse(total.required("oldest").asString());
+      Instant middle = oldest.plus(oldest.until(end).dividedBy(2)).truncatedTo(ChronoUnit.MICROS);
+      addBatchesUntil(middle, service, total);
+      since = middle;
+    }
+    addBatchesUntil(end, service, total);
     return total;
+  }
+
+  private void addBatchesUntil(Instant end, ServiceClient service, ObjectNode total) {
+    until = end;
+    JsonNode more = inBatches(service);
+    for (String field : List.of("discarded", "inFlight", "remaining")) {
+      total.put(field, count(total, field) + count(more, field));
+    }
+    total.put("pendingDeadLetters", count(more, "pendingDeadLetters"));
   }
 
   private void print(JsonNode result) {

@@ -9,13 +9,20 @@ import id.kabar.operatorcli.FakeDeployment;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @ResourceLock(Resources.SYSTEM_OUT)
 class NotificationsTest {
@@ -75,6 +82,47 @@ class NotificationsTest {
       assertThat(service.requests()).hasSize(3);
       assertThat(service.requests().getFirst()).contains("\"dryRun\":true");
       assertThat(service.requests().getLast()).contains("2026-12-02T00:00:00.000001Z");
+    }
+  }
+
+  /** One email is a day older than the others, and one is in flight. */
+  @Test
+  void discardOfManyEmailsDoesNotRereadAllOfThemForEachBatch() throws IOException {
+    Instant start = Instant.parse("2026-12-01T00:00:00Z");
+    var waiting = new ConcurrentSkipListSet<Instant>(List.of(start.minus(1, ChronoUnit.DAYS)));
+    IntStream.range(1, 100_000).forEach(n -> waiting.add(start.plusMillis(n)));
+    Instant inFlight = start.plusMillis(7);
+    var read = new AtomicLong();
+    try (var service =
+        new FakeDeployment(
+            request -> {
+              JsonNode body = JsonMapper.shared().readTree(request.substring(request.indexOf('{')));
+              Instant since = Instant.parse(body.path("since").asString("2000-01-01T00:00:00Z"));
+              Instant until = Instant.parse(body.path("until").asString("2100-01-01T00:00:00Z"));
+              List<Instant> matches = List.copyOf(waiting.subSet(since, until));
+              List<Instant> batch = matches.subList(0, Math.min(500, matches.size()));
+              int kept = batch.contains(inFlight) ? 1 : 0;
+              batch.stream().filter(it -> !it.equals(inFlight)).forEach(waiting::remove);
+              read.addAndGet(matches.size());
+              return """
+              {"matched": %s, "discarded": %s, "inFlight": %s, "remaining": %s, "pendingDeadLetters": 0, "oldest": "%s", "newest": "%s"}
+              """
+                  .formatted(
+                      matches.size(),
+                      batch.size() - kept,
+                      kept,
+                      matches.size() - batch.size(),
+                      matches.isEmpty() ? "" : matches.getFirst(),
+                      matches.isEmpty() ? "" : matches.getLast());
+            })) {
+      var run = service.kabar("notifications", "discard", "--kind=a", "--reason=loop", "--json");
+
+      JsonNode total = JsonMapper.shared().readTree(run.output());
+      assertThat(List.of("matched", "discarded", "inFlight", "remaining"))
+          .map(field -> total.required(field).asInt())
+          .containsExactly(100_000, 99_999, 1, 0);
+      assertThat(waiting).containsExactly(inFlight);
+      assertThat(read).hasValueLessThan(15 * 100_000);
     }
   }
 
