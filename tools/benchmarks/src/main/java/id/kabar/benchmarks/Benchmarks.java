@@ -1,6 +1,7 @@
 package id.kabar.benchmarks;
 
 import id.kabar.benchmarks.outbox.BurnDown;
+import id.kabar.benchmarks.payments.CustomerData;
 import id.kabar.benchmarks.payments.EarlierVersion;
 import id.kabar.benchmarks.payments.EmailBacklog;
 import id.kabar.benchmarks.payments.EmailList;
@@ -168,6 +169,7 @@ final class Benchmarks implements Callable<Integer> {
         new Pipeline(earlierVersion(), Duration.ofSeconds(maxWarmUp)),
         new EmailBacklog(),
         new EmailList(),
+        new CustomerData(),
         new ShopOutbox());
   }
 

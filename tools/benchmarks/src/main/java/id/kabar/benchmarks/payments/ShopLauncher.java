@@ -105,10 +105,14 @@ final class ShopLauncher {
 
   /** Without relays and a consumer, and with a provider that ignores idempotency keys. */
   Shop startForBacklog() throws Exception {
+    return startForBacklog(Map.of());
+  }
+
+  Shop startForBacklog(Map<String, Object> orderServiceSettings) throws Exception {
     return start(
         Map.of("EMAIL_STUB_IGNORE_KEYS", true, "EMAIL_STUB_SMTP_PORT", smtpPort),
         () -> {
-          startOrderService(Map.of());
+          startOrderService(orderServiceSettings);
           createTopic();
         });
   }

@@ -79,6 +79,15 @@ final class StatementCounts {
     writeProfile(profile);
   }
 
+  long buffers() throws SQLException {
+    try (Connection connection = postgres.connect("postgres");
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(TOTALS)) {
+      row.next();
+      return row.getLong("buffers");
+    }
+  }
+
   /** Returns the work of a role that only polls; rejected if it ran no statement. */
   Sample perPoll(String role) throws SQLException {
     try (Connection connection = postgres.connect("postgres");
