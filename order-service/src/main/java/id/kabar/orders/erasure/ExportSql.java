@@ -135,8 +135,9 @@ final class ExportSql {
         select id, created_at from email_request where order_id is not null and order_id in (select id from orders where
       """
           + CustomerSql.HAD_ADDRESS
-          + "or "
-          + CustomerSql.HAS_ADDRESS
+          // With the pattern on both sides, as in HAS_ADDRESS, the planner expects too few orders.
+          + "or lower(customer_email collate \"C\") in (:spellings) or customer_email ~ :pattern and "
+          + CustomerSql.MAY_HAVE_INTERNATIONAL_ADDRESS
           + ")) of_orders"
           + PAGE
           + ") union "
