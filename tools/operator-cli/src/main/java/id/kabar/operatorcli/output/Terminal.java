@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Formatter;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -64,10 +65,8 @@ public final class Terminal {
 
   /** Runs the work. On a terminal, a line shows the elapsed time until the work ends. */
   public static <T> T showingTime(String activity, Supplier<T> work) {
-    Console console = System.console();
-    return console != null && console.isTerminal()
-        ? showingTime(console.writer(), activity, work)
-        : work.get();
+    Optional<Console> console = Optional.ofNullable(System.console()).filter(Console::isTerminal);
+    return console.isPresent() ? showingTime(console.get().writer(), activity, work) : work.get();
   }
 
   static <T> T showingTime(PrintWriter terminal, String activity, Supplier<T> work) {
