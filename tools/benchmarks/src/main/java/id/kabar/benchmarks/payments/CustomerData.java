@@ -128,7 +128,7 @@ public final class CustomerData implements Workload {
     if (result.code() != 0) {
       throw new IllegalStateException("kabar %s failed: %s".formatted(name, result.errors()));
     }
-    sample.put(name + " buffers", counts.buffers());
+    sample.put(name + " buffers", (double) counts.buffers());
     counts.writeProfile(running.folder().resolve(name + "-statements.csv"));
     return JsonMapper.shared().readTree(result.output());
   }
