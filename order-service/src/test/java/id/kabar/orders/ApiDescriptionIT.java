@@ -98,6 +98,18 @@ class ApiDescriptionIT {
     assertThat(shop.get("/v3/api-docs/swagger-config").body()).doesNotContain("Sorter");
   }
 
+  @Test
+  void routesForNotificationServiceHaveTheirOwnTag() {
+    JsonNode paths = description().get("paths");
+
+    assertThat(paths.valueStream().flatMap(JsonNode::valueStream))
+        .filteredOn(it -> it.path("description").asString("").contains("For notification-service"))
+        .hasSizeGreaterThan(5)
+        .map(it -> it.get("tags").toString())
+        .containsOnly("[\"internal\"]");
+    assertThat(paths.findValues("tags").toString()).doesNotContain("-controller");
+  }
+
   private int eventsInOutbox() {
     return shop.sql().queryForList("select id from outbox_event").size();
   }

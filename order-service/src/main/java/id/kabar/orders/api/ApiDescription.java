@@ -28,6 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Configuration(proxyBeanMethods = false)
 class ApiDescription {
 
+  private static final String INTERNAL_PATHS =
+      "/(corrected-orders|email-outcomes.*|search.*|emails/.*/(recipients|secret)|rejected-reports/.*/(handled|recipient))";
+
   @Bean
   OpenApiCustomizer tokensAndIdempotencyKeys() {
     return api -> {
@@ -95,6 +98,20 @@ class ApiDescription {
                   .description(
                       "The shop's reports. Try the examples of POST from the top, starting with /payments. To pay or cancel by id, first place an order with a new number."));
     };
+  }
+
+  /** A tag on a method would not replace that of its controller. */
+  @Bean
+  OpenApiCustomizer internalRoutesApart() {
+    Tag internal =
+        new Tag()
+            .name("internal")
+            .description("For notification-service. A shop does not call these.");
+    return api ->
+        api.addTagsItem(internal).getPaths().entrySet().stream()
+            .filter(path -> path.getKey().matches(INTERNAL_PATHS))
+            .flatMap(path -> path.getValue().readOperations().stream())
+            .forEach(operation -> operation.setTags(List.of(internal.getName())));
   }
 
   @Bean

@@ -70,7 +70,6 @@ class RejectedReportController {
         reports.countWrongRecipients());
   }
 
-  @Tag(name = "orders")
   @Operation(
       summary = "Get the recipient of a rejected email whose recipient is its only error",
       description = "For notification-service. Reads its latest failed row in the shop's outbox.")
@@ -99,7 +98,6 @@ class RejectedReportController {
     return dismiss(id, reports.rowsOf(id), operator.getName());
   }
 
-  @Tag(name = "orders")
   @Operation(
       summary = "Dismiss a rejected email whose recipient is its only error",
       description = "For notification-service. Also deletes its failed rows in the shop's outbox.")

@@ -6,7 +6,6 @@ import id.kabar.orders.api.Fields;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -17,7 +16,6 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The look-ups behind the support page. */
-@Tag(name = "orders")
 @RestController
 @RequestMapping(path = "/search", produces = MediaType.APPLICATION_JSON_VALUE)
 class SearchController {

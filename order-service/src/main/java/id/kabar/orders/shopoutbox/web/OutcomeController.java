@@ -5,7 +5,6 @@ import id.kabar.orders.shopoutbox.RowOutcomes;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -19,7 +18,6 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Lets notification-service write and read the column {@code outcome} of the shop's outbox. */
-@Tag(name = "orders")
 @RestController
 @RequestMapping(path = "/email-outcomes", produces = MediaType.APPLICATION_JSON_VALUE)
 record OutcomeController(RowOutcomes rows) {
