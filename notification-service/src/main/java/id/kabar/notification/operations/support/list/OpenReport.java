@@ -1,7 +1,11 @@
 package id.kabar.notification.operations.support.list;
 
+import static java.util.stream.Collectors.joining;
+
 import id.kabar.notification.orderservice.RejectedReport;
+import id.kabar.notification.orderservice.RejectedReport.Fault;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -41,9 +45,7 @@ public record OpenReport(
   }
 
   public static String summary(RejectedReport report) {
-    if (report.kind().equals("email")
-        && report.status() == 400
-        && report.errors().contains(new RejectedReport.Fault("to"))) {
+    if (report.wrongRecipient()) {
       return "It was not sent, because the recipient's address is missing or invalid. Correct the address in the shop, and send the email again from there.";
     }
     String subject =
@@ -72,12 +74,38 @@ public record OpenReport(
                   + effect
                   + "Correct the order's address, even to the same one; the shop must then repeat its request.";
           case "customer-erased" ->
-              " after the customer was erased" + effect + "An operator can dismiss this entry.";
+              " after the customer was erased" + effect + "The shop need not repeat its request.";
           case "address-in-doubt" ->
               " after a correction of the order's address had failed"
                   + effect
                   + "Correct the order's address, even to the same one; an operator must then retry the request.";
-          case null, default -> fault + effect + "Ask the shop's developers to correct it.";
-        };
+          case null, default -> fault + fields(report) + effect + fix(report);
+        }
+        + " Only an operator can dismiss this entry, with kabar rejected --dismiss "
+        + report.id()
+        + ".";
+  }
+
+  private static String fields(RejectedReport report) {
+    return report.errors().isEmpty()
+        ? ""
+        : report.errors().stream()
+            .map(OpenReport::nameOf)
+            .distinct()
+            .collect(joining(", ", " (", ")"));
+  }
+
+  private static String nameOf(Fault fault) {
+    return switch (fault.field()) {
+      case "customerEmail" -> "the customer's address";
+      case "to" -> "the recipient's address";
+      default -> fault.field();
+    };
+  }
+
+  private static String fix(RejectedReport report) {
+    return report.status() == 400 && report.errors().equals(List.of(new Fault("customerEmail")))
+        ? "Correct the address in the shop, which must then repeat its request."
+        : "Ask the shop's developers to correct it.";
   }
 }
