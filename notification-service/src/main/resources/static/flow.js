@@ -3,7 +3,7 @@ import { element, link } from './dom.js';
 import { shortTime } from './format.js';
 import { request, root } from './session.js';
 
-/** @typedef {{code: string | null, problem: string, detail: string, fix: string}} Cause */
+/** @typedef {{code: string | null, problem: string, detail: string, fix: string, atProvider?: boolean}} Cause */
 /** @typedef {{state: string, since: string | null, searchIncomplete: boolean, latestEmailsFailed?: boolean, causes: Cause[]}} Flow */
 
 const INTERVAL_MILLIS = 5000;
@@ -30,15 +30,12 @@ const NO_RESPONSE = { state: 'UNKNOWN', since: null, searchIncomplete: true, cau
 
 export const banner = Object.assign(element('div'), { id: 'flow', role: 'status' });
 
-let shown = '';
-
-/** The latest answer. The window gets the event `flow` when it changes. */
-export let latestFlow = NO_RESPONSE;
+/** The latest answer, without a state before the first. The window gets the event `flow` when it changes. */
+export let latestFlow = { ...NO_RESPONSE, state: '' };
 
 /** @param {Flow} flow */
 function show(flow) {
-  if (JSON.stringify(flow) === shown) return; // a screen reader announces every change
-  shown = JSON.stringify(flow);
+  if (JSON.stringify(flow) === JSON.stringify(latestFlow)) return; // a screen reader announces every change
   const { state, since, searchIncomplete, latestEmailsFailed, causes } = flow;
   const problems = causes.map(cause => `${cause.problem}. `);
   const words = WORDS[state] ?? WORDS.UNKNOWN;
@@ -59,6 +56,6 @@ function show(flow) {
 
 /** Apart from the page's own updates, which an outage may stall. */
 export async function watchFlow() {
-  if (!document.hidden || !shown) await request('GET', '/flow', undefined, { background: true }).then(show).catch(() => show(NO_RESPONSE));
+  if (!document.hidden || !latestFlow.state) await request('GET', '/flow', undefined, { background: true }).then(show).catch(() => show(NO_RESPONSE));
   setTimeout(watchFlow, INTERVAL_MILLIS);
 }

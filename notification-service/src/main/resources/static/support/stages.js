@@ -41,7 +41,7 @@ const causeItem = ({ problem, detail, fix }) =>
 /** Returns the marked stages. @param {string} [suspendedAt] the stage at which sending is suspended now, which is newer than the flow */
 export function markStages(suspendedAt) {
   const { state, causes } = latestFlow;
-  const delayed = causes.map(({ code }) => code === 'SENDING_SUSPENDED' ? suspendedAt : STAGES[code ?? '']);
+  const delayed = causes.map(({ code, atProvider }) => code === 'SENDING_SUSPENDED' ? suspendedAt : atProvider ? 'provider' : STAGES[code ?? '']);
   for (const stage of new Set([...Object.values(STAGES), 'provider'])) {
     setContent(byId(`stage-${stage}`).querySelector('.mark'), delayed.includes(stage) ? 'Held up here' : '');
   }

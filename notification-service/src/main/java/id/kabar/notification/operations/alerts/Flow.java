@@ -43,13 +43,21 @@ record Flow(
     PARTLY_CHECKED
   }
 
-  /** The code is null if the observation itself has failed. */
+  /**
+   * One reason for a delay or a doubt.
+   *
+   * @param code null if the observation itself has failed
+   * @param atProvider whether the emails wait for the provider
+   */
   @Schema(name = "FlowCause")
-  record Cause(@Nullable Alert code, String problem, String detail, String fix) {
+  record Cause(
+      @Nullable Alert code, String problem, String detail, String fix, boolean atProvider) {
 
     private static Cause of(Observation observed) {
       Alert alert = observed.alert();
-      return new Cause(alert, alert.problem(), observed.cause(), alert.advice());
+      var delay =
+          requireNonNullElse(observed.delay(), new Observation.Delay(null, false, alert.advice()));
+      return new Cause(alert, alert.problem(), observed.cause(), delay.fix(), delay.atProvider());
     }
   }
 
@@ -78,7 +86,7 @@ record Flow(
 
   static Flow unknown(Instant since, String detail) {
     String fix = "Check notification-service's database, and read the service's log.";
-    var cause = new Cause(null, "The check did not complete", detail, fix);
+    var cause = new Cause(null, "The check did not complete", detail, fix, false);
     return new Flow(State.UNKNOWN, since, true, false, List.of(cause));
   }
 

@@ -17,8 +17,9 @@ record Observation(Alert alert, boolean holds, String detail, String cause, @Nul
    * How a condition delays emails.
    *
    * @param since null if nothing records when it began
+   * @param atProvider whether the emails wait for the provider
    */
-  record Delay(@Nullable Instant since) {}
+  record Delay(@Nullable Instant since, boolean atProvider, String fix) {}
 
   Observation(Alert alert, boolean holds, String detail) {
     this(alert, holds, detail, detail, null);
@@ -34,8 +35,12 @@ record Observation(Alert alert, boolean holds, String detail, String cause, @Nul
   }
 
   /** Notes that emails are delayed if the condition holds. */
+  Observation causing(Delay delay, String cause) {
+    return holds ? new Observation(alert, true, detail, cause, delay) : this;
+  }
+
   Observation delaying(@Nullable Instant since, String cause) {
-    return holds ? new Observation(alert, true, detail, cause, new Delay(since)) : this;
+    return causing(new Delay(since, false, alert.advice()), cause);
   }
 
   Observation delaying(@Nullable Instant since) {

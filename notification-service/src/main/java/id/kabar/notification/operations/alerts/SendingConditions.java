@@ -3,6 +3,7 @@ package id.kabar.notification.operations.alerts;
 import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.PendingEmails;
+import id.kabar.notification.operations.alerts.Observation.Delay;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.restore.LedgerState;
 import id.kabar.notification.sending.state.Routes;
@@ -52,14 +53,20 @@ record SendingConditions(
 
   private Observation lateEmails(boolean suspended, Optional<Overdue> inARow) {
     Overdue late = inbox.overdueFor(Flow.LATE_AFTER, suspended);
+    boolean slow = routes.primary().isSlow();
+    boolean atProvider = slow || suspended || inARow.isPresent();
     return inARow
         .filter(refused -> late.count() == 0 && refused.count() >= FailedCalls.SEVERAL)
-        .map(refused -> delay("Emails that the provider keeps refusing or deferring", refused))
-        .orElse(delay("Late emails", late));
+        .map(
+            refused -> delay("Emails that the provider keeps refusing or deferring", refused, true))
+        .orElse(
+            delay(slow ? "Emails that wait for a slow provider" : "Late emails", late, atProvider));
   }
 
-  private static Observation delay(String label, Overdue emails) {
-    return Observation.counted(Alert.EMAILS_LATE, label, emails.count()).delaying(emails.since());
+  private static Observation delay(String label, Overdue emails, boolean atProvider) {
+    var late = Observation.counted(Alert.EMAILS_LATE, label, emails.count());
+    return late.causing(
+        new Delay(emails.since(), atProvider, late.alert().advice()), late.detail());
   }
 
   /** With a working fallback provider or a mere rate limit, only late emails are a delay. */
@@ -73,7 +80,10 @@ record SendingConditions(
     }
     boolean rateLimit = status.reason() == SuspensionReason.THROTTLED && !status.quota();
     String cause = status.describe().replaceFirst("\\.?$", ". ") + waiting;
-    return List.of(rateLimit ? observed : observed.delaying(status.since(), cause));
+    boolean paused = status.reason() == SuspensionReason.MANUAL;
+    String fix = paused ? SendingStatus.HOW_TO_RESUME : observed.alert().advice();
+    return List.of(
+        rateLimit ? observed : observed.causing(new Delay(status.since(), !paused, fix), cause));
   }
 
   /** Not the status's own description, which quotes the provider or the operator. */

@@ -94,10 +94,7 @@ record ProviderDiagnostic(
                   "Sending is forced by " + status.manualBy(),
                   "Run kabar notifications resume --reason TEXT.")
               : Finding.ok("Sending is active");
-      case MANUAL ->
-          Finding.warning(
-              suspended,
-              "If a restore has paused it, run kabar restore FILE --continue with that backup. Otherwise run kabar notifications resume --reason TEXT.");
+      case MANUAL -> Finding.warning(suspended, SendingStatus.HOW_TO_RESUME);
       case REFUSED ->
           Finding.error(
               suspended,

@@ -69,6 +69,11 @@ public final class Route {
     }
   }
 
+  /** Whether this instance's latest call was slow; false before its first. */
+  public boolean isSlow() {
+    return lastCall.compareTo(QUICK_CALL) > 0;
+  }
+
   private static boolean isQuick(Duration call) {
     return call.compareTo(QUICK_CALL) < 0;
   }

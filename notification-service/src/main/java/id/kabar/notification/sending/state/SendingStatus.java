@@ -35,6 +35,10 @@ public record SendingStatus(
     manualReason = Reasons.maskedOrNull(manualReason);
   }
 
+  /** What ends a pause. */
+  public static final String HOW_TO_RESUME =
+      "If a restore has paused it, run `kabar restore FILE --continue` with that backup. Otherwise run `kabar notifications resume --reason TEXT`.";
+
   static final SendingStatus ACTIVE =
       new SendingStatus(
           SendingMode.ACTIVE,

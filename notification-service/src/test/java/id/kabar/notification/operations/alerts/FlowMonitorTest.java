@@ -57,6 +57,7 @@ class FlowMonitorTest {
 
   private final SendingState sending = mock();
   private final Routes routes = mock();
+  private final Route primary = mock();
   private final Inbox inbox = mock();
   private final FailedCalls failedCalls = mock();
   private final LedgerCheckpoints ledger = mock();
@@ -80,6 +81,7 @@ class FlowMonitorTest {
   void nothingIsDelayed() {
     atSecond(0);
     suspend(null, false);
+    when(routes.primary()).thenReturn(primary);
     when(inbox.pending()).thenReturn(new PendingEmails(7, 6, 190_000));
     when(inbox.overdueFor(any(), anyBoolean())).thenReturn(new Overdue(0, null));
     when(events.areTracked()).thenReturn(true);
@@ -142,6 +144,21 @@ class FlowMonitorTest {
     assertThat(new FlowDiagnostic(monitor, messages).run())
         .extracting(Finding::severity)
         .containsExactly(doctor);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "overdue, false",
+    "overdue slow, true",
+    "overdue rate-limit, true",
+    "three-refused, true",
+    "outage, true",
+    "pause slow, false"
+  })
+  void saysWhetherEmailsWaitForTheProvider(String faults, boolean atProvider) {
+    Stream.of(faults.split(" ", -1)).forEach(this::given);
+
+    assertThat(monitor.current().causes()).map(Flow.Cause::atProvider).containsExactly(atProvider);
   }
 
   @Test
@@ -281,6 +298,7 @@ class FlowMonitorTest {
       case "rate-limit" -> suspend(SuspensionReason.THROTTLED, false);
       case "quota" -> suspend(SuspensionReason.THROTTLED, true);
       case "fallback" -> when(routes.activeFallback()).thenReturn(Optional.of(mock(Route.class)));
+      case "slow" -> when(primary.isSlow()).thenReturn(true);
       case "fallback-failed" -> when(routes.fallbackFailure()).thenReturn("refused");
       case "overdue" -> when(inbox.overdueFor(any(), anyBoolean())).thenReturn(LATE);
       case "two-refused" ->

@@ -3,9 +3,11 @@ package id.kabar.notification.operations.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.ServiceWithWebhooks;
+import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.store.GivenRefusals;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.WebElement;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** The overview for operators and readers, in a browser. */
 @Tag("slow")
@@ -79,7 +82,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
     browser.click("#flow a");
     browser.shows("#causes", "<b>maintenance");
     browser.shows("#stage-inbox", "Held up here");
-    assertThat(browser.text("#causes")).contains("kabar notifications status");
+    assertThat(browser.text("#causes")).contains("kabar notifications resume --reason");
     assertThat(browser.fitsTheWidth()).isTrue();
     browser.assertAccessible("delay-phone");
 
@@ -137,6 +140,34 @@ class OverviewPageIT extends ServiceWithWebhooks {
         .filteredOn(stage -> stage.getText().contains("Held up here"))
         .map(stage -> stage.getDomAttribute("id"))
         .containsExactlyElementsOf(marked.isEmpty() ? List.of() : List.of(marked));
+  }
+
+  @Test
+  void marksASlowProviderInsteadOfTheInbox(@Autowired Routes routes) {
+    PROVIDER.acceptsAfter(Duration.ofMillis(600));
+    awaitSent(records().paid());
+    open("operator");
+    PROVIDER.accepts();
+    PROVIDER.holdResponses();
+    try {
+      int backlog = pay(3 * routes.primary().limit()).size(); // more than can be claimed
+      eventually().until(() -> one(Integer.class, "select count(*) from inbox") >= backlog);
+      eventually().until(() -> PROVIDER.calls() > routes.primary().limit());
+
+      jdbc.sql(
+              """
+              update inbox set since = now() - interval '5 min', due_at = now() - interval '5 min'
+              where event_id = (select event_id from inbox order by since desc limit 1)
+              """)
+          .update();
+
+      browser.shows("#causes", "Emails wait too long");
+      assertThat(browser.text("#stage-provider")).contains("Slow", "Held up here");
+      assertThat(browser.text("#stages")).containsOnlyOnce("Held up here");
+    } finally {
+      PROVIDER.releaseResponses();
+    }
+    eventually().until(() -> one(Integer.class, "select count(*) from inbox") == 0);
   }
 
   @Test
