@@ -62,6 +62,10 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
     entries.get(bcc.toString()).put("messageId", main.toString()).put("ccOrBcc", true);
   }
 
+  public void placed(UUID order, Instant at) {
+    entries.get(order.toString()).put("createdAt", at.toString());
+  }
+
   public void corrected(UUID order, String address, Instant at) {
     ObjectNode entry = entries.get(order.toString());
     entry
@@ -92,6 +96,11 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
         .putNull("address")
         .putNull("recipient")
         .putArray("formerAddresses");
+  }
+
+  public void expired(UUID order) {
+    String address = "expired@kabar.invalid";
+    entries.get(order.toString()).put("address", address).put("recipient", address);
   }
 
   /** Responds with HTTP 503 until {@link #reset}. */

@@ -75,6 +75,11 @@ public record OrderEvent(
     return stored().time("dataExpiredAt");
   }
 
+  /** False once the personal data of its recipient was erased or has expired. */
+  public boolean hasPersonalData() {
+    return dataExpiredAt() == null && !recipient().equals(OrderService.ERASED);
+  }
+
   public int attachmentCount() {
     return stored().attachmentCount();
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.support.addresses.Reasons;
 import java.time.Instant;
 import java.util.Objects;
@@ -69,6 +70,15 @@ public record StoredEmail(
     DEAD_LETTER,
     DISCARDED,
     ERASED
+  }
+
+  /**
+   * The masked recipient of a resend; null once that was erased or its event's data has expired.
+   */
+  public @Nullable String shownRecipient(@Nullable OrderEvent event) {
+    return OrderService.ERASED.equals(recipient) || (event != null && !event.hasPersonalData())
+        ? null
+        : recipient;
   }
 
   /** For two emails of one order: whether both are for the same event, or resends of it. */

@@ -209,7 +209,7 @@ record Advice(String summary, List<EmailAction> actions) {
   private static String replaced(EmailFacts email) {
     StoredEmail next = email.replacement().orElse(null);
     StoredEmail own = requireNonNull(email.stored());
-    if (next == null) {
+    if (next == null || next.shownRecipient(email.event()) == null) {
       return "Sent again.";
     }
     boolean redirected = Boolean.TRUE.equals(next.redirected());

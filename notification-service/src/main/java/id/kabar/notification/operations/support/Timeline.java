@@ -164,19 +164,18 @@ final class Timeline {
         (email.copyOf() == null ? "" : "shop's copy of the ")
             + nameOf(origins.of(id, email.type()).kind());
     if (email.resentAt() != null) {
+      String to = suffix(" to ", origins.resentTo(email));
       add(
           email.resentAt(),
           "SENT_AGAIN",
           email.operator()
               + " resent the "
               + name
-              + " to "
-              + email.recipient()
-              + ": "
-              + email.reason(),
+              + to
+              + suffix(": ", origins.shownReason(id, email.reason())),
           id,
           null,
-          "Sent again to " + email.recipient() + " by " + email.operator());
+          "Sent again" + to + " by " + email.operator());
     } else if (email.copyOf() == null) {
       add(
           email.publishedAt(),
@@ -335,7 +334,7 @@ final class Timeline {
 
   private void action(OrderRecords.Action action, OrderRecords records, List<EmailStatus> emails) {
     String by = action.operator();
-    String reason = suffix(": ", action.reason());
+    String reason = suffix(": ", origins.shownReason(action.eventId(), action.reason()));
     if (action.action().equals("ARRIVED")) {
       add(
           action.at(),

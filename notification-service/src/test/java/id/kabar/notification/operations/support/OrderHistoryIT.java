@@ -159,6 +159,49 @@ class OrderHistoryIT extends RunningService {
   }
 
   @Test
+  void erasedResendNamesNoPlaceholder() {
+    UUID order = orderWithAResend();
+
+    jdbc.sql("update resend set reason = 'erased', recipient = 'erased@kabar.invalid'").update();
+
+    assertThat(history(order).toString())
+        .doesNotContain("kabar.invalid")
+        .contains("Sent again by operator");
+    assertThat(get("/emails").toString()).doesNotContain("erased@kabar.invalid");
+  }
+
+  @Test
+  void expiredOrderShowsNeitherTheAddressNorTheReasonOfAResend() {
+    UUID order = orderWithAResend();
+    assertThat(history(order).toString()).contains("s***@kerja.example", "Siti phoned");
+
+    ORDERS.showsExpiry(order, Instant.now());
+    ORDERS.directory().expired(order);
+
+    assertThat(history(order).toString())
+        .doesNotContain("kerja.example", "Siti phoned")
+        .contains("Sent again by operator");
+    assertThat(get("/search?q=" + order).at("/matches/0/mostUrgent/recipient").asString())
+        .isEqualTo("(address expired)");
+  }
+
+  /** The resend replaces a dead letter, whose audit entry repeats its reason. */
+  private UUID orderWithAResend() {
+    PROVIDER.answers(422);
+    UUID order = paidOrder(event);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    PROVIDER.accepts();
+    UUID key = UUID.randomUUID();
+    post(
+            "/orders/" + order + "/emails/" + event + "/send-again",
+            "{\"to\":\"siti@kerja.example\",\"reason\":\"Siti phoned\",\"key\":\"%s\"}"
+                .formatted(key))
+        .expect(200);
+    awaitSent(key);
+    return order;
+  }
+
+  @Test
   void resendDoesNotMapTheCorrectedDomainToAnother() {
     UUID order = paidOrder(event);
     awaitSent(event);

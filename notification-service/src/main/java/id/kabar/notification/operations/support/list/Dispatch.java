@@ -1,7 +1,9 @@
 package id.kabar.notification.operations.support.list;
 
+import id.kabar.notification.event.Addresses;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
+import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.web.MaskedAddress;
 import java.time.Instant;
 import java.util.UUID;
@@ -32,14 +34,16 @@ record Dispatch(
       address = request.recipient();
     } else {
       address = order == null ? null : order.address();
-      if (order != null && address != null && resentTo == null && addressedAt != null) {
+      if (order != null && address != null && addressedAt != null) {
         address = order.addressAt(addressedAt);
       }
     }
-    if (address == null) {
+    if (address == null || OrderService.ERASED.equals(resentTo)) {
       return null;
     }
-    return resentTo != null ? resentTo : MaskedAddress.of(address);
+    return resentTo == null || address.equals(Addresses.EXPIRED)
+        ? MaskedAddress.of(address)
+        : resentTo;
   }
 
   /** Whether it went to the order's customer, whose address was corrected afterwards. */
