@@ -57,6 +57,20 @@ export function setContent(parent, ...content) {
   if (parent?.innerHTML !== next.innerHTML) parent?.replaceChildren(...next.childNodes);
 }
 
+/**
+ * Replaces the children, except one whose replacement has the same data-key: it keeps what the user has revealed. The focus follows its ID.
+ * @param {HTMLElement} parent
+ * @param {HTMLElement[]} children
+ */
+export function setChildren(parent, children) {
+  const focused = parent.querySelector(':focus')?.id;
+  const shown = [...parent.children];
+  const wanted = children.map(child => shown.find(each => each.getAttribute('data-key') === child.dataset.key) ?? child);
+  for (const child of shown) if (!wanted.includes(child)) child.remove();
+  for (const [position, child] of wanted.entries()) if (parent.children[position] !== child) parent.insertBefore(child, parent.children[position] ?? null);
+  if (focused) document.getElementById(focused)?.focus({ preventScroll: true });
+}
+
 /** @param {[string, Content | false | null | undefined][]} pairs terms and values; a pair without a value is omitted */
 export const definitions = pairs => element('dl', '',
     ...pairs.flatMap(([term, value]) => value ? [element('dt', '', term), element('dd', '', value)] : []));

@@ -14,9 +14,10 @@ export function previewFrame(html, title = 'Email preview', message = false) {
   frame.src = `${root}/preview.html${message ? '?message' : ''}`;
   frame.addEventListener('load', () => {
     const email = frame.contentDocument;
-    if (!email) return;
-    email.documentElement.innerHTML = html;
+    if (!email?.defaultView) return;
     email.addEventListener('click', event => event.preventDefault());
+    // The frame's own parser applies the frame's security policy, which allows inline styles.
+    email.documentElement.replaceWith(new email.defaultView.DOMParser().parseFromString(html, 'text/html').documentElement);
   }, { once: true });
   return frame;
 }

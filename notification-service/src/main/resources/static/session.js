@@ -70,5 +70,4 @@ export async function loadRole() {
     showAccount(account);
     document.body.dataset.role = account.role;
   }
-  return document.body.dataset.role;
 }

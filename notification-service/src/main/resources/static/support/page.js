@@ -6,7 +6,7 @@ import { closeOrder, loadOrder, openOrder } from './order.js';
 import { loadOverview } from './overview.js';
 import { loadAttentionCount, loadRecent, openRecent } from './recent.js';
 import { currentRoute, listUrl } from './route.js';
-import { lookUp, showSearch } from './search.js';
+import { loadSearch, lookUp, showSearch } from './search.js';
 
 const TITLES = { list: 'Emails', order: 'Order', overview: 'Overview' };
 
@@ -54,7 +54,8 @@ followUrl();
 keepUpdated(async (get, background) => {
   if (route.view === 'order') return loadOrder(get);
   if (route.view === 'overview') return loadOverview(get);
-  if (route.view !== 'list' || route.filter.q) return;
+  if (route.view !== 'list') return;
+  if (route.filter.q) return background && loadSearch(route.filter.q, get); // the user's own search runs at once
   await Promise.all([loadRecent(get, background), loadAttentionCount(get)]);
   void loadDays(get); // the list's next update does not wait for it
 });

@@ -4,8 +4,6 @@ import { previewFrame } from '../preview.js';
 import { decoded } from './route.js';
 import { attachmentsOf } from './words.js';
 
-const dialog = typedById('preview', HTMLDialogElement);
-
 /** An email can show one large image any number of times. */
 const MAX_IMAGE_CHARACTERS = 30_000_000;
 
@@ -26,10 +24,8 @@ function withImages(html, images) {
 export function showPreview({ subject, text, html, attachments, message, images }) {
   byId('preview-html').replaceChildren(html && previewFrame(withImages(html, new Map(Object.entries(images))), undefined, message));
   byId('preview-plain').toggleAttribute('open', !html);
-  byId('preview-subject').textContent = `Subject: ${subject}`;
+  byId('preview-title').textContent = subject;
   byId('preview-attachments').textContent = attachmentsOf(attachments);
   byId('preview-text').textContent = text;
-  dialog.showModal();
+  typedById('preview', HTMLDialogElement).showModal();
 }
-
-byId('preview-close').addEventListener('click', () => dialog.close());

@@ -1,5 +1,5 @@
 // The list of recent emails: its filter, its pages and when it may move.
-import { byId, messageOf, typedById } from '../dom.js';
+import { byId, messageOf, setChildren, typedById } from '../dom.js';
 import { plural } from '../format.js';
 import { refresh } from '../live.js';
 import { dayName, showDays } from './days.js';
@@ -36,9 +36,6 @@ let awaited = false;
 /** The rejected reports that are shown, as JSON; null until the filter's first page has loaded. @type {string | null} */
 let shownReports = null;
 
-/** An unchanged report keeps its entry, which may show an address. @type {Map<string, HTMLElement>} */
-let reportItems = new Map();
-
 /** @param {string[]} kinds */
 function offerKinds(kinds) {
   const offered = [...kind.options].map(option => option.value);
@@ -49,7 +46,6 @@ function offerKinds(kinds) {
 export function openRecent(wanted) {
   if (listUrl(wanted) !== listUrl(filter)) {
     shownReports = null;
-    reportItems.clear();
     byId('recent').setAttribute('aria-busy', 'true');
   }
   if (wanted.after !== filter.after) byId('list-title').focus();
@@ -60,6 +56,7 @@ export function openRecent(wanted) {
   if (filter.period.includes('/')) Object.assign(byId('filter-day'), { value: filter.period, text: dayName(filter.period), hidden: false });
   period.value = filter.period;
   showDays(filter.period);
+  byId('days-scope').hidden = !(filter.kind || filter.state || PERIOD_HOURS[filter.period]);
   byId('tab-all').ariaCurrent = filter.attention ? null : 'page';
   byId('tab-attention').ariaCurrent = filter.attention ? 'page' : null;
 }
@@ -114,11 +111,7 @@ function showPage({ emails, next, note, rejectedReports = [] }) {
   showLink('newest', filter.after && listUrl({ ...filter, after: '' }));
   byId('list-note').textContent = note ?? '';
   byId('reports').hidden = !rejectedReports?.length;
-  if (shownReports !== JSON.stringify(rejectedReports)) {
-    reportItems = new Map((rejectedReports ?? []).map(report =>
-        [report.id + report.at, reportItems.get(report.id + report.at) ?? rejectedReport(report, () => byId('list-title').focus())]));
-    byId('report-list').replaceChildren(...reportItems.values());
-  }
+  setChildren(byId('report-list'), (rejectedReports ?? []).map(report => rejectedReport(report, () => byId('list-title').focus())));
   shownReports = JSON.stringify(rejectedReports);
   byId('show-new').hidden = true;
 }

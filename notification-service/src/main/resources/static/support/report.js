@@ -20,7 +20,7 @@ export function rejectedReport({ id, kind, orderNumber, orderId, reference, emai
   const show = button('Show address', () => reveal(`/rejected-reports/${id}/recipient`,
       ({ to }) => recipient.replaceChildren(to ? element('strong', '', 'To ', element('bdi', '', to)) : unavailable)), 'show-address quiet');
   show.ariaLabel = `Show address: ${title}`;
-  return entry(order ? link(title, lookupUrl(order)) : element('strong', '', title || 'No order'),
+  return entry(`${id} ${at}`, order ? link(title, lookupUrl(order)) : element('strong', '', title || 'No order'),
       element('div', '', recipient, summary, element('details', 'technical may-monitor', element('summary', '', 'Details'), detail),
           canBeHandled ? element('div', 'buttons may-assist', show, action) : ''),
       at, { label: 'Rejected', situation: 'FAILED', needsAttention: true });

@@ -1,5 +1,5 @@
 // The table of recent emails. Rows are kept, so that an update leaves the focus and the pointer's target in place.
-import { byId, element, link } from '../dom.js';
+import { byId, element, link, setChildren, setContent } from '../dom.js';
 import { shortTime } from '../format.js';
 import { orderUrl } from './route.js';
 import { badge, emailTitle, kindName, markAttention } from './words.js';
@@ -12,14 +12,15 @@ const body = byId('rows');
 const rowId = email => `row-${email.id}`;
 
 /** An id begins with its time, so only its end tells orders apart. @param {ListedEmail} email */
-const numberOf = ({ orderNumber, reference, key, orderId }) => orderNumber ?? reference ?? key ?? `No number (…${orderId.slice(-8)})`;
+const numberOf = ({ orderNumber, reference, key, orderId, incomplete }) =>
+    orderNumber ?? reference ?? key ?? `${incomplete ? 'Number unavailable' : 'No number'} (…${orderId.slice(-8)})`;
 
 /** @param {ListedEmail} email */
 function newRow(email) {
   const remark = email.resend || email.copy ? element('span', 'soft', email.copy ? ' (shop’s copy)' : ' (again)') : '';
   const row = element('tr', '', element('td', 'at', shortTime(email.at)), element('td', 'kind', kindName(email.kind), remark),
       element('td', 'subject', link('', orderUrl(email.orderId, email.id)), element('span', 'detail')), element('td', 'recipient'), element('td', 'situation'));
-  row.id = rowId(email);
+  row.id = row.dataset.key = rowId(email);
   return row;
 }
 
@@ -28,26 +29,18 @@ function newRow(email) {
  * @param {ListedEmail} email
  */
 function fill(row, email) {
-  const shown = JSON.stringify(email);
-  if (row.dataset.shown === shown) return;
-  row.dataset.shown = shown;
-  row.querySelector('a')?.replaceChildren(email.message ? emailTitle(email) : numberOf(email));
-  row.querySelector('.detail')?.replaceChildren(email.message && !email.private ? `${email.orderNumber ? 'Order' : 'Reference'} ${numberOf(email)}` : '');
-  row.querySelector('.recipient')?.replaceChildren(email.recipient ?? '', email.ccOrBcc ? element('span', 'detail', 'Cc or Bcc') : '');
-  row.querySelector('.situation')?.replaceChildren(badge(email));
+  setContent(row.querySelector('a'), email.message ? emailTitle(email) : numberOf(email));
+  setContent(row.querySelector('.detail'), email.message && !email.private ? `${email.orderNumber ? 'Order' : 'Reference'} ${numberOf(email)}` : '');
+  setContent(row.querySelector('.recipient'), email.recipient ?? '', email.ccOrBcc ? element('span', 'detail', 'Cc or Bcc') : '');
+  setContent(row.querySelector('.situation'), badge(email));
   row.classList.toggle('message', Boolean(email.message));
   markAttention(row, email);
 }
 
 /** @param {ListedEmail[]} emails */
 export function showRows(emails) {
-  const wanted = new Set(emails.map(rowId));
-  for (const row of [...body.children]) if (!wanted.has(row.id)) row.remove();
-  emails.forEach((email, position) => {
-    const row = document.getElementById(rowId(email)) ?? newRow(email);
-    fill(row, email);
-    if (body.children[position] !== row) body.insertBefore(row, body.children[position] ?? null);
-  });
+  setChildren(body, emails.map(newRow));
+  updateRows(emails);
 }
 
 /**

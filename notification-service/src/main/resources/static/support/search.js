@@ -1,5 +1,5 @@
 // Searches while the user types, and resolves links to an order number, key or ID.
-import { byId, element, link, messageOf, typedById } from '../dom.js';
+import { byId, element, link, messageOf, setChildren, setContent, typedById } from '../dom.js';
 import { UUID, plural } from '../format.js';
 import { request } from '../session.js';
 import { rejectedReport } from './report.js';
@@ -16,12 +16,6 @@ let typing = 0;
 let latestSearch = 0;
 
 /**
- * @param {string} text
- * @returns {Promise<SearchResult>}
- */
-const find = text => request('GET', '/search?' + new URLSearchParams({ q: text }));
-
-/**
  * Returns the one match that the text names in full, unless its page would hide a rejected email. An order with exactly this number takes precedence.
  * @param {SearchResult} result
  * @param {string} text
@@ -33,15 +27,18 @@ function exactMatch({ matches, rejectedReports }, text) {
 }
 
 /** @param {Match} match */
-function matchItem({ id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest, mostUrgent }, otherDomain = false) {
+function matchItem(match, otherDomain = false) {
+  const { id, orderNumber, kind, key, reference, recipient, at, matchedBy, latest, mostUrgent, pruned } = match;
   const title = key ? emailTitle({ ...latest, kind, key }) : `Order ${orderNumber ?? id}`;
   const email = latest ?? mostUrgent;
   const address = email ? email.recipient : recipient; // the badge is about this address, which may not be the order's
   const facts = [latest?.ccOrBcc && 'Cc or Bcc', email?.resend ? `Sent again to ${address ?? 'its recipient'}` : address,
     mostUrgent && emailTitle(mostUrgent) + (mostUrgent.copy ? ' (shop’s copy)' : ''), key && orderNumber && `Order ${orderNumber}`, reference && `Reference ${reference}`,
-    !key && mostUrgent === null && 'No email recorded', matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key',
+    !key && mostUrgent === null && (pruned ? 'No longer recorded whether an email was sent' : 'No email recorded'),
+    matchedBy === 'TRACKING_NUMBER' && 'found by tracking number', matchedBy === 'KEY' && latest?.message && 'found by key',
     otherDomain && address !== recipient && `found by ${recipient}`, otherDomain && 'possibly another person’s'];
-  return entry(link(title, orderUrl(id, email?.id)), element('div', 'soft', facts.filter(Boolean).join(' · ')), latest?.at ?? at, email);
+  const opener = Object.assign(link(title, orderUrl(id, email?.id)), { id: `match-${id}` });
+  return entry(JSON.stringify([match, otherDomain]), opener, element('div', 'soft', facts.filter(Boolean).join(' · ')), latest?.at ?? at, email);
 }
 
 /**
@@ -66,12 +63,31 @@ const mayMissRejections = ({ matches, rejectedReports }) =>
     rejectedReports.length === 0 && (matches.length === 0 || matches.some(match => match.matchedBy === 'ADDRESS' && !match.exact));
 
 /**
- * @param {string} outcome
+ * @param {import('../dom.js').Content[]} outcome
  * @param {HTMLElement[]} items
  */
 function showOutcome(outcome, items = []) {
-  byId('search-status').textContent = outcome;
-  byId('matches').replaceChildren(...items);
+  setContent(byId('search-status'), ...outcome);
+  setChildren(byId('matches'), items);
+}
+
+/**
+ * Shows the results, unless the user starts another search meanwhile.
+ * @param {string} text
+ * @param {import('../live.js').Get} get
+ */
+export async function loadSearch(text, get) {
+  if (/^#*$/.test(text)) return void showOutcome(text ? ['Type the order number.'] : []);
+  const search = latestSearch;
+  /** @type {SearchResult} */
+  const result = await get('/search?' + new URLSearchParams({ q: text }));
+  if (search !== latestSearch) return;
+  if (result.matches.some(match => match.matchedBy === 'ADDRESS')) hideSearchText();
+  const hint = mayMissRejections(result) ? element('span', 'hint', 'A request that Kabar has rejected is found only by its whole address or order number.') : '';
+  showOutcome([outcomeOf(result, text), hint, element('strong', 'on-its-way', 'A recent email may still be on its way from the shop to Kabar. It appears here when the delay is over.')],
+      [...result.matches.map(match => matchItem(match)), ...result.rejectedReports.map(report => rejectedReport(report, () => showSearch(input.value.trim()))),
+        ...result.otherDomains.map(match => matchItem(match, true))]);
+  return result;
 }
 
 /** @param {string} text an empty one ends the search */
@@ -79,19 +95,10 @@ export async function showSearch(text) {
   const search = ++latestSearch;
   clearTimeout(typing);
   if (input.value.trim() !== text) input.value = text;
-  if (!text) return showOutcome('');
-  if (/^#+$/.test(text)) return showOutcome('Type the order number.');
   try {
-    const result = await find(text);
-    if (search !== latestSearch) return;
-    if (result.matches.some(match => match.matchedBy === 'ADDRESS')) hideSearchText();
-    showOutcome(outcomeOf(result, text), [...result.matches.map(match => matchItem(match)), ...result.rejectedReports.map(report => rejectedReport(report, () => showSearch(text))),
-      ...result.otherDomains.map(match => matchItem(match, true))]);
-    if (mayMissRejections(result)) byId('search-status').append(element('span', 'hint', 'A request that Kabar has rejected is found only by its whole address or order number.'));
-    byId('search-status').append(element('strong', 'on-its-way', 'A recent email may still be on its way from the shop to Kabar. Search again when the delay is over.'));
-    return result;
+    return await loadSearch(text, path => request('GET', path));
   } catch (problem) {
-    if (search === latestSearch) showOutcome(`The search failed: ${messageOf(problem)}`);
+    if (search === latestSearch) showOutcome([`The search failed: ${messageOf(problem)}`]);
   }
 }
 

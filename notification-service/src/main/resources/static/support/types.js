@@ -73,6 +73,7 @@
  * @property {boolean} copy
  * @property {boolean} ccOrBcc
  * @property {boolean} resend
+ * @property {boolean} [incomplete]
  * @property {string} situation
  * @property {string} label
  * @property {boolean} needsAttention
@@ -82,7 +83,7 @@
 
 /** @typedef {{id: number, canBeHandled: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
 /** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, storedKinds: string[]}} EmailPage */
-/** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean, latest?: ListedEmail, mostUrgent?: ListedEmail | null}} Match */
+/** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean, latest?: ListedEmail, mostUrgent?: ListedEmail | null, pruned?: boolean}} Match */
 /** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean, otherDomains: Match[], partialAddresses: boolean}} SearchResult */
 
 export {};

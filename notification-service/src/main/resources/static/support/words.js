@@ -87,13 +87,15 @@ export const attachmentsOf = attachments => attachments.length === 0 ? ''
 
 /**
  * A search result or a rejected report.
+ * @param {string} key changes with its content
  * @param {HTMLElement} title
  * @param {HTMLElement} facts
  * @param {string} at
  * @param {Status | null} [status]
  */
-export function entry(title, facts, at, status) {
+export function entry(key, title, facts, at, status) {
   const item = element('li', '', element('div', 'about', title, facts), status ? badge(status) : '', shortTime(at));
+  item.dataset.key = key;
   if (status) markAttention(item, status);
   return item;
 }

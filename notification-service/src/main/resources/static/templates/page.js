@@ -1,5 +1,5 @@
 // The template gallery. Its URL holds the selection: #/KIND?language=id&width=phone&brand=tee
-import { byId, definitions, element, link, messageOf, typedById } from '../dom.js';
+import { byId, definitions, element, link, messageOf, setChildren, typedById } from '../dom.js';
 import { keepUpdated, refresh } from '../live.js';
 import { previewFrame } from '../preview.js';
 import { RequestFailed, isSupport, request } from '../session.js';
@@ -92,10 +92,8 @@ function show(view) {
   showKinds(kinds, selection);
   byId('kind').textContent = selection.kind;
   const own = kinds.find(kind => kind.name === selection.kind)?.languages ?? [];
-  language.replaceChildren(...[...new Set([...own, selection.language])].map(tag => new Option(nameOf(tag), tag)));
-  language.value = selection.language;
-  brand.replaceChildren(...[...new Set(['', ...brands, selection.brand])].map(name => new Option(name || 'Default', name)));
-  brand.value = selection.brand;
+  language.replaceChildren(...[...new Set([...own, selection.language])].map(tag => new Option(nameOf(tag), tag, false, tag === selection.language)));
+  brand.replaceChildren(...[...new Set(['', ...brands, selection.brand])].map(name => new Option(name || 'Default', name, false, name === selection.brand)));
   byId('brand-option').hidden = brand.length === 1;
   width.value = selection.width;
   byId('problems').replaceChildren(...problems.length > 0 ? [element('div', 'problem', ...problems.map(text => element('p', '', text)))] : []);
@@ -109,8 +107,7 @@ function show(view) {
  * @param {Selection} selection
  */
 function showKinds(kinds, selection) {
-  const focused = byId('kinds').querySelector(':focus')?.id;
-  byId('kinds').replaceChildren(...kinds.map(kind => {
+  setChildren(byId('kinds'), kinds.map(kind => {
     const item = Object.assign(link(kind.name, urlOf({ ...selection, kind: kind.name })), { id: `kind-${kind.name}` });
     item.ariaCurrent = kind.name === selection.kind ? 'true' : null;
     if (kind.templateError || kind.withoutExample.length > 0) {
@@ -119,7 +116,6 @@ function showKinds(kinds, selection) {
     }
     return element('li', '', item);
   }));
-  if (focused) document.getElementById(focused)?.focus();
 }
 
 /**
@@ -128,7 +124,7 @@ function showKinds(kinds, selection) {
  */
 function showEmail(email, selection) {
   byId('envelope').replaceChildren(definitions([
-    ['Subject', element('strong', '', email.subject)],
+    ['Subject', element('strong', '', element('bdi', '', email.subject))],
     ['From', email.from],
     ['Reply to', email.replyTo],
     ['Files', email.attachments.map(file => file.name).join(', ')],

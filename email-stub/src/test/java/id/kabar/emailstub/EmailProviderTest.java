@@ -285,6 +285,12 @@ class EmailProviderTest {
   }
 
   @Test
+  void pageLetsASubjectChooseItsDirection() throws Exception {
+    assertThat(caller.call("GET", "/", "").body())
+        .containsPattern("\\.subject[^{]*\\{ unicode-bidi: plaintext");
+  }
+
+  @Test
   void pageNeedsNothingFromElsewhere() throws Exception {
     HttpResponse<String> page = caller.call("GET", "/", "");
 

@@ -74,6 +74,11 @@ public class EmailStatuses {
     return facts;
   }
 
+  /** Whether the ledger may have pruned the email of an event of this time. */
+  public boolean isBeyondRetention(Instant at) {
+    return at.plus(settings.ledger().retention()).isBefore(clock.instant());
+  }
+
   /** Null if order-service failed before it listed them. */
   private static @Nullable List<AttachmentSummary> filesOf(
       @Nullable OrderEvent event, Map<UUID, List<AttachmentSummary>> attachments) {
@@ -119,7 +124,7 @@ public class EmailStatuses {
     if (event.waitsFor() != null) {
       return Progress.waiting(at, Delay.PUBLICATION, event.waitsFor(), event.until());
     }
-    return at.plus(settings.ledger().retention()).isBefore(clock.instant())
+    return isBeyondRetention(at)
         ? new Progress(EmailState.PRUNED, at)
         : Progress.waiting(
             at,

@@ -1,6 +1,7 @@
 package id.kabar.notification.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import id.kabar.notification.RunningService;
 import id.kabar.testservers.Browser;
@@ -87,6 +88,30 @@ class TemplateGalleryIT extends RunningService {
     browser.open(browser.url());
     browser.shows("#envelope", "Welcome, <b>Sari</b>");
     assertThat(browser.text("#problems")).isEmpty();
+  }
+
+  @Test
+  void arabicEmailAndItsSubjectRunFromRightToLeft() throws IOException {
+    Files.createDirectories(WELCOME);
+    Files.writeString(WELCOME.resolve("subject.txt"), "مرحبا Sari!");
+    Files.writeString(WELCOME.resolve("body.txt"), "مرحبا Sari");
+    Files.writeString(
+        WELCOME.resolve("body.html"),
+        "<!doctype html><html lang=\"ar\" dir=\"rtl\"><body>مرحبا Sari</body></html>");
+    open("#/welcome?language=en", "agent");
+    browser.shows("#envelope", "مرحبا");
+    awaitFrame("frame.document.body.innerText.includes('Sari')");
+
+    assertSoftly(
+        softly -> {
+          softly.assertThat(browser.is("frames[0].document.dir === 'rtl'")).as("dir").isTrue();
+          softly
+              .assertThat(browser.is("frames[0].document.documentElement.lang === 'ar'"))
+              .as("lang")
+              .isTrue();
+          softly.assertThat(browser.isVisible("#envelope :dir(rtl)")).as("subject").isTrue();
+        });
+    assertThat(browser.text("#language :checked")).isEqualTo("English");
   }
 
   @Test

@@ -38,6 +38,8 @@ public record EmailPage(
    * @param handled whether a person discarded it after the provider had rejected or bounced it
    * @param beforeCorrection whether its situation concerns an address that was corrected afterwards
    * @param copy whether it is the shop's copy
+   * @param incomplete whether it lacks its number, key, subject and recipient, because
+   *     order-service is unavailable
    */
   public record ListedEmail(
       UUID id,
@@ -60,5 +62,6 @@ public record EmailPage(
       boolean beforeCorrection,
       boolean copy,
       boolean ccOrBcc,
-      boolean resend) {}
+      boolean resend,
+      boolean incomplete) {}
 }

@@ -94,7 +94,7 @@ public class EmailRows {
     List<ListedEmail> rows = new ArrayList<>();
     for (Selected each : emails) {
       Dispatch dispatch = requireNonNull(dispatches.get(each.email().eventId()));
-      rows.add(row(each, dispatch, recipients, subjects));
+      rows.add(row(each, dispatch, recipients, failure != null, subjects));
     }
     return new Rows(rows, recipients, failure);
   }
@@ -135,7 +135,11 @@ public class EmailRows {
   }
 
   private ListedEmail row(
-      Selected selected, Dispatch dispatch, Recipients recipients, boolean subjects) {
+      Selected selected,
+      Dispatch dispatch,
+      Recipients recipients,
+      boolean incomplete,
+      boolean subjects) {
     Candidate email = selected.email();
     OrderRecipient order = recipients.order(email.orderId()).orElse(null);
     EmailRecipient request = recipients.email(dispatch.originalId()).orElse(null);
@@ -167,7 +171,8 @@ public class EmailRows {
         selected.situation().concernsOneAddress() && dispatch.precedesCorrection(order, request),
         copy,
         !copy && request != null && request.ccOrBcc(),
-        dispatch.resend());
+        dispatch.resend(),
+        incomplete);
   }
 
   /** The event feed does not have the kind of a requested email. */

@@ -7,6 +7,7 @@ import id.kabar.notification.operations.support.list.FoundRows.Found;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.status.EmailStatuses;
 import id.kabar.notification.web.MaskedAddress;
 import id.kabar.notification.web.Problems;
 import id.kabar.support.database.SqlFile;
@@ -55,6 +56,8 @@ class TextSearch {
    * @param exact false if only the beginning matches
    * @param latest of an email: its row in the list, or that of its latest resend
    * @param mostUrgent of an order: an email that needs a person, or else waits, or else the latest
+   * @param pruned whether it is an order without a stored email, and older than the retained
+   *     history
    */
   record SearchMatch(
       UUID id,
@@ -67,12 +70,14 @@ class TextSearch {
       String matchedBy,
       boolean exact,
       @Nullable ListedEmail latest,
-      @Nullable ListedEmail mostUrgent) {
+      @Nullable ListedEmail mostUrgent,
+      boolean pruned) {
 
     static SearchMatch of(
         OrderDirectory.Match match,
         @Nullable ListedEmail latest,
-        @Nullable ListedEmail mostUrgent) {
+        @Nullable ListedEmail mostUrgent,
+        EmailStatuses statuses) {
       return new SearchMatch(
           match.id(),
           match.orderNumber(),
@@ -84,18 +89,23 @@ class TextSearch {
           match.matchedBy(),
           match.exact(),
           latest,
-          mostUrgent);
+          mostUrgent,
+          match.key() == null
+              && mostUrgent == null
+              && statuses.isBeyondRetention(match.createdAt()));
     }
   }
 
   private final OrderDirectory orders;
   private final JdbcClient jdbc;
   private final FoundRows rows;
+  private final EmailStatuses statuses;
 
-  TextSearch(OrderDirectory orders, JdbcClient jdbc, FoundRows rows) {
+  TextSearch(OrderDirectory orders, JdbcClient jdbc, FoundRows rows, EmailStatuses statuses) {
     this.orders = orders;
     this.jdbc = jdbc;
     this.rows = rows;
+    this.statuses = statuses;
   }
 
   /** Without the right to see customer data, a caller must not spell out a masked address. */
@@ -128,7 +138,7 @@ class TextSearch {
         matches.stream().filter(it -> it.key() == null).map(OrderDirectory.Match::id).toList();
     var urgent = rows.mostUrgentOf(orderIds, subjects);
     return matches.stream()
-        .map(it -> SearchMatch.of(it, latest.get(it.id()), urgent.get(it.id())))
+        .map(it -> SearchMatch.of(it, latest.get(it.id()), urgent.get(it.id()), statuses))
         .sorted(
             Comparator.comparing((SearchMatch it) -> !it.exact())
                 .thenComparing(it -> it.latest() != null && it.latest().ccOrBcc()))

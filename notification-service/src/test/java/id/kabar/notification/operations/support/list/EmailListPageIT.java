@@ -7,6 +7,8 @@ import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +63,21 @@ class EmailListPageIT extends ServiceWithWebhooks {
     open("");
 
     assertThat(browser.find("#row-" + event + " a").getText()).isEqualTo("No number (…2b6c9e02)");
+  }
+
+  @Test
+  void rowClaimsNothingAboutItsNumberWhileOrderServiceIsDown() {
+    paidOrder(event);
+    awaitSent(event);
+    ORDERS.directory().fails();
+    try {
+      open("");
+
+      assertThat(browser.text("#row-" + event + " a")).startsWith("Number unavailable (…");
+    } finally {
+      ORDERS.directory().reset();
+    }
+    browser.shows("#row-" + event + " a", "INV/");
   }
 
   @Test
@@ -254,6 +271,57 @@ class EmailListPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void searchResultsUpdateWithoutTakingTheFocusOrExtendingTheSession() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    open("");
+    browser.find("#query").sendKeys("INV/" + order);
+    browser.shows("#matches", "Receipt\nSent");
+    browser.tabTo("#matches a");
+    browser.run(
+        """
+        const send = window.fetch;
+        window.fetch = (url, options) => {
+          window.extended ||= !options.headers['X-Kabar-Background'];
+          return send(url, options);
+        };
+        """);
+
+    report("d" + event, "delivered", messageOf(event));
+
+    browser.shows("#matches", "Receipt\nDelivered");
+    assertThat(browser.is("document.activeElement.matches('#matches a')")).isTrue();
+    assertThat(browser.is("window.extended")).isFalse();
+  }
+
+  @Test
+  void updateOfTheSearchKeepsARevealedAddress() {
+    ORDERS.directory().rejectedEmail("285", "ani@gmail");
+    open("");
+    browser.find("#query").sendKeys("285");
+    browser.click("#matches .show-address");
+    browser.shows("#matches", "To <b>ani@gmail");
+
+    sentMessage("285", "wc-new_order", "New order #285");
+
+    browser.shows("#matches", "New order #285");
+    assertThat(browser.text("#matches")).contains("To <b>ani@gmail");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, No email recorded", "400, No longer recorded"})
+  void foundOrderWithoutEmailsSaysWhetherTheyMayBePruned(int days, String words) {
+    UUID order = ORDERS.paid();
+    ORDERS.directory().placed(order, Instant.now().minus(Duration.ofDays(days)));
+    open("");
+
+    browser.find("#query").sendKeys("INV/" + order);
+
+    browser.shows("#matches", "Order INV/" + order);
+    assertThat(browser.text("#matches")).contains(words);
+  }
+
+  @Test
   void searchForAReferenceShowsWhichMessageNeedsAPerson() throws IOException {
     String subject = "Your <b>Toko Kopi</b> order has been received!";
     sentMessage("282", "wc-new_order", "[Toko Kopi]: You've got a new order: #282");
@@ -386,6 +454,17 @@ class EmailListPageIT extends ServiceWithWebhooks {
     browser.shows("#row-" + first, "Sent");
     browser.shows("#days-total", "Last " + days + " days");
     assertThat(browser.isVisible("#row-" + before)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kind=receipt, true", "period=day, true", "period=week, false"})
+  void chartSaysWhenItCountsMoreThanTheList(String filter, boolean says) {
+    open("#/?" + filter);
+
+    browser.shows("#days-total", " sent");
+
+    assertThat(browser.text("#daily summary").contains("counts all emails of these days"))
+        .isEqualTo(says);
   }
 
   @Test
