@@ -4,9 +4,10 @@ import { announce, byId, notify, showProblem, typedById } from '../dom.js';
 import { plural } from '../format.js';
 import { RequestFailed, request } from '../session.js';
 import { showPreview } from './preview.js';
-import { corrections, emailName, resends } from './words.js';
+import { corrections, emailName } from './words.js';
 
 /** @import { Email, Order } from './types.js' */
+/** @typedef {(order: Order, email: Email) => void} EmailAction what a button of an email does */
 
 /** Replaces crypto.randomUUID, which is available only over HTTPS. */
 function randomKey() {
@@ -77,6 +78,12 @@ export function sendAgain(order, email, address = 'optional', action = 'Send aga
   });
 }
 
+/** @param {Order} corrected has no count if version 0.12.0 has responded */
+function resendsInWords({ resent }) {
+  if (resent === undefined) return '';
+  return resent > 0 ? ` ${plural(resent, 'email')} will be sent again.` : ' No email was sent again to this address.';
+}
+
 /**
  * Only the address of an order's customer is stored; any other recipient is corrected for one email.
  * @param {Order} order
@@ -90,34 +97,28 @@ export function correctAddress(order, email) {
         : 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one, unless a copy may have arrived. All later emails go there too.',
     run: async ({ reason, to }) => {
       const after = await postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });
-      if (corrections(after) === corrections(order) && after.emails.length === order.emails.length) {
+      if (corrections(after) === corrections(order) && (after.resent === 0 || after.emails.length === order.emails.length)) {
         if (order.steps.some(step => step.step === 'REPORT_REJECTED')) return 'The address is confirmed. The shop or an operator must now repeat the rejected request.';
         throw new Error('The order already has this address, so nothing was sent. Check it with the customer. If it is right, ask an operator to send the email again.');
       }
-      const resent = resends(after) - resends(order);
-      return `The address was corrected to ${to}. ${resent > 0 ? plural(resent, 'email') : 'No email'} will be sent again. Waiting and later emails go to the new address.`;
+      return `The address was corrected to ${to}.${resendsInWords(after)} Waiting and later emails go to the new address.`;
     },
     done: announce,
   });
 }
 
-/**
- * @param {Order} order
- * @param {Email} email
- */
+/** @type {EmailAction} */
 export function confirmArrived(order, email) {
   confirmAction({
     title: `It arrived: ${emailName(order, email)}`, label: 'It arrived', reason: 'optional',
     text: 'Confirm that the recipient or the provider has the email. Nothing is sent.',
     run: ({ reason }) => request('POST', `${pathOf(order, email)}/arrived`, { reason }),
-    done: () => announce('The email is recorded as arrived.'),
+    done: (/** @type {Order} */ after) => announce(after.emails.find(each => each.id === email.id)?.situation === 'ARRIVED'
+        ? 'The email is recorded as arrived.' : 'The email is already recorded as sent, so nothing was changed.'),
   });
 }
 
-/**
- * @param {Order} order
- * @param {Email} email
- */
+/** @type {EmailAction} */
 export function markHandled(order, email) {
   confirmAction({
     title: `Handled: ${emailName(order, email)}`, label: 'Mark as handled', reason: 'optional', danger: true,
@@ -145,10 +146,7 @@ export function markReportHandled(id, name, handled) {
   });
 }
 
-/**
- * @param {Order} order
- * @param {Email} email
- */
+/** @type {EmailAction} */
 export function discard(order, email) {
   confirmAction({
     title: `Discard: ${emailName(order, email)}`, text: 'The email will not be sent.', label: 'Discard', danger: true, reason: 'required',
@@ -168,8 +166,5 @@ export function reveal(path, show) {
   request('GET', path).then(data => location.hash === view && show(data)).catch(showProblem);
 }
 
-/**
- * @param {Order} order
- * @param {Email} email
- */
+/** @type {EmailAction} */
 export const preview = (order, email) => reveal(`${pathOf(order, email)}/preview`, showPreview);

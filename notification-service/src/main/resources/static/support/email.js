@@ -8,7 +8,7 @@ import { orderUrl } from './route.js';
 import { attachmentsOf, badge, emailName, toneOf } from './words.js';
 
 /** @import { Email, Order } from './types.js' */
-/** @typedef {{name: string, label: string, run: (order: Order, email: Email) => void, permission?: string}} Action */
+/** @typedef {{name: string, label: string, run: import('./actions.js').EmailAction, permission?: string}} Action */
 
 /** The actions that the server may offer. @type {Record<string, Action>} */
 const ACTIONS = {

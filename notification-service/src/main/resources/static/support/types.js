@@ -18,6 +18,7 @@
  * @property {Step[]} steps
  * @property {{email: string | null, why: string}[]} waits
  * @property {string | null} note
+ * @property {number} [resent]
  */
 
 /**

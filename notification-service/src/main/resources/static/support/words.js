@@ -60,9 +60,6 @@ export function amountOf({ totalAmount, currency }) {
 /** @param {Order} order */
 export const corrections = order => order.steps.filter(step => step.step === 'ADDRESS_CORRECTED').length;
 
-/** @param {Order} order */
-export const resends = order => order.steps.filter(step => step.step === 'SENT_AGAIN').length;
-
 /**
  * Returns a name that is unique within the order. An email that was sent again is named after its original.
  * The subject of a standalone message is already the heading of its page.

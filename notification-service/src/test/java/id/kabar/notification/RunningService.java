@@ -53,6 +53,8 @@ import tools.jackson.databind.JsonNode;
       "operator.users.tamu.read-only=true",
       "operator.users.agent.password=secret",
       "operator.users.agent.role=support",
+      "operator.users.sari.password={bcrypt}$2a$04$DOsj7hlYcbQW520.kaXjeeMTF723E0eWdjB2bUIr/WHhqXf1iid06",
+      "operator.users.sari.role=support",
       "operator.pause-after-failure=0s",
       "notification.listener.backoff=50ms",
       "notification.listener.check-interval=500ms",

@@ -73,13 +73,34 @@ public record EmailFacts(
     return situation().isRejection() && stored != null && !stored.repeatedInDoubt() && !isCopy();
   }
 
-  /** Why the provider rejected or bounced it, if a person has then discarded it. */
+  /** Why the provider rejected or bounced it, if it was handled and nothing has followed. */
   public Optional<Situation> discardedRejection() {
+    return handledRejection().filter(_ -> situation() == Situation.DISCARDED);
+  }
+
+  /** Whether a person discarded it after a rejection or a bounce, even if it was resent since. */
+  public boolean wasHandled() {
+    return handledRejection().isPresent();
+  }
+
+  private Optional<Situation> handledRejection() {
     return deadLetter()
-        .filter(_ -> situation() == Situation.DISCARDED && !mayHaveArrived())
-        .filter(closed -> closed.state() == DeadLetter.State.DISCARDED)
+        .filter(
+            _ ->
+                stored != null
+                    && stored.discardAudited()
+                    && stored.expiredAt() == null
+                    && !mayHaveArrived())
         .map(closed -> Situation.ofFailure(closed.cause(), closed.detail()))
         .filter(Situation::isRejection);
+  }
+
+  /** The ledger keeps it as sent, and only an erasure discards it without an audit entry. */
+  boolean wasErasedAfterReportedFailure() {
+    return stored != null
+        && !stored.discardAudited()
+        && deadLetter().stream()
+            .anyMatch(it -> it.state() == DeadLetter.State.DISCARDED && it.cause().isReported());
   }
 
   /** Whether a receiving server rejected it for the SPF, DKIM or DMARC of the sender's domain. */

@@ -81,7 +81,7 @@ public enum Situation {
       case EXPIRED -> email.mayHaveArrived() ? EXPIRED_IN_DOUBT : EXPIRED;
       case ERASED -> ERASED;
       case PRUNED -> PRUNED;
-      default -> DISCARDED;
+      default -> email.wasErasedAfterReportedFailure() ? ERASED : DISCARDED;
     };
   }
 

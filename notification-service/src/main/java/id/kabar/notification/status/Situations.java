@@ -9,6 +9,7 @@ import id.kabar.notification.orderservice.OrderActivity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -48,7 +49,10 @@ public class Situations {
     return statuses.facts(OrderActivity.NONE, queries.ofEmails(emails), Map.of());
   }
 
-  /** Returns the discarded dead letters whose emails are {@link Current#handled}. */
+  /**
+   * Returns the discarded dead letters whose emails {@linkplain EmailFacts#wasHandled were
+   * handled}.
+   */
   public List<DeadLetter> handledAmong(List<DeadLetter> page) {
     List<DeadLetter> discarded =
         page.stream()
@@ -57,9 +61,9 @@ public class Situations {
     if (discarded.isEmpty()) {
       return discarded;
     }
-    var emails = of(discarded.stream().map(it -> requireNonNull(it.eventId())).toList());
-    return discarded.stream()
-        .filter(it -> emails.containsKey(it.eventId()) && emails.get(it.eventId()).handled())
+    return facts(discarded.stream().map(it -> requireNonNull(it.eventId())).toList()).stream()
+        .filter(EmailFacts::wasHandled)
+        .flatMap(email -> discarded.stream().filter(it -> Objects.equals(it.eventId(), email.id())))
         .toList();
   }
 

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *     idempotency key
  * @param confirmedBy who confirmed that it arrived
  * @param refusalShared whether it is in the inbox after a refusal that other recipients got too
+ * @param discardAudited whether its dead letter is discarded with an audit entry, and not by a
+ *     resend
  */
 public record StoredEmail(
     UUID eventId,
@@ -57,7 +59,8 @@ public record StoredEmail(
     boolean repeatedInDoubt,
     @Nullable String confirmedBy,
     boolean senderReplaced,
-    boolean refusalShared) {
+    boolean refusalShared,
+    boolean discardAudited) {
 
   public StoredEmail {
     reason = Reasons.maskedOrNull(reason);

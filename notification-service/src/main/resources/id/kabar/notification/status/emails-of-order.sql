@@ -19,7 +19,12 @@ select event_id, coalesce(i.type, p.type, o.type, :receipt) as type, coalesce(i.
        p.unknown_since is not null or (d.expired_at is not null and p.state is null) as outcome_unknown, -- or is pruned
        p.overridden_unknown_since is not null as repeated_in_doubt,
        p.confirmed_by, p.warnings, p.sender_replaced is true as sender_replaced,
-       exists (select from failed_call f where f.event_id = i.event_id and shared_at is not null) as refusal_shared
+       exists (select from failed_call f where f.event_id = i.event_id and shared_at is not null) as refusal_shared,
+       -- A resend discards what it replaces in its own transaction, so both have the same time.
+       d.state is not distinct from 'DISCARDED' and exists (
+           select from dead_letter_audit a
+           where a.letter_id = d.id and a.action = 'DISCARD' and not exists (select from resend where at = a.at offset 0)
+           offset 0) as discard_audited
 from (select event_id from processed_event where order_id = :order or event_id = any(:events)
       union select event_id from inbox where order_id = :order or event_id = any(:events)
       union select event_id from dead_letter where (order_id = :order or event_id = any(:events)) and event_id is not null

@@ -120,7 +120,8 @@ class EmailStatusIT {
         .isEqualTo(
             switch (row.situation()) {
               case SENT, DELIVERED, ARRIVED, COMPLAINED -> List.of(1L, 0L);
-              case WAITING, ERASED, PRUNED -> List.of(0L, 0L);
+              case WAITING, PRUNED -> List.of(0L, 0L);
+              case ERASED -> List.of(0L, row.state() == EmailState.ERASED ? 0L : 1L);
               default -> List.of(0L, 1L);
             });
   }

@@ -81,6 +81,11 @@ public record StateRow(
             from string_to_array(:deadLetter, ' ') word
             where :deadLetter <> '';
 
+            insert into dead_letter_audit (operator, action, letter_id, count)
+            select 'operator', 'DISCARD', id, 1
+            from dead_letter
+            where event_id = :id and state = 'DISCARDED' and :deadLetter !~ 'not audited';
+
             insert into delivery_report (id, message_id, kind, at, event_id)
             select :id, 'message', kind[1], now(), :id
             from regexp_matches(:others, 'delivery_report ([A-Z]+)') kind;

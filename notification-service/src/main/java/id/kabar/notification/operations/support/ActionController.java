@@ -123,7 +123,8 @@ class ActionController {
       @PathVariable UUID order,
       @RequestBody AddressCorrections.Request request,
       Principal operator) {
-    corrections.correct(HistorySubject.of(order, orders), null, request, operator.getName());
-    return histories.afterAction(order, operator);
+    Long resent =
+        corrections.correct(HistorySubject.of(order, orders), null, request, operator.getName());
+    return histories.afterCorrection(order, resent, operator);
   }
 }

@@ -13,6 +13,7 @@ import id.kabar.notification.status.HistoryQueries;
 import id.kabar.notification.web.Problems;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,8 +59,10 @@ class AddressCorrections {
    * Corrects the address of the subject's order.
    *
    * @param email the email whose address the operator found to be wrong, if the request names one
+   * @return the result of {@link Replacements#afterCorrection}; null without {@code sendFailed}
    */
-  void correct(HistorySubject subject, @Nullable UUID email, Request request, String operator) {
+  @Nullable Long correct(
+      HistorySubject subject, @Nullable UUID email, Request request, String operator) {
     requireCustomersAddress(subject, subject.selected(email));
     UUID order = subject.aggregateId();
     boolean sendFailed = Boolean.TRUE.equals(request.sendFailed());
@@ -68,14 +71,21 @@ class AddressCorrections {
             ? requireNonNullElse(
                 Problems.optionalReason(request.reason()), RedeliveryRequest.NO_REASON)
             : Problems.reason(request.reason());
-    String address = TypedAddress.read(requireNonNullElse(request.to(), ""));
-    orders.correctAddress(order, address, operator, reason);
+    String typed = requireNonNullElse(request.to(), "");
+    orders.correctAddress(order, TypedAddress.read(typed), operator, reason);
     corrected.add(List.of(order));
     corrected.refresh(); // reads its digest, in case order-service loses the correction
     log.info("Operator {} corrected the address of order {}", operator, order);
-    if (sendFailed) {
-      thenSend(() -> replacements.afterCorrection(order, operator, reason));
+    if (!sendFailed) {
+      return null;
     }
+    var resent = new AtomicLong();
+    thenSend(
+        () ->
+            resent.set(
+                replacements.afterCorrection(
+                    order, TypedAddress.spellings(typed), operator, reason)));
+    return resent.get();
   }
 
   /**

@@ -305,6 +305,10 @@ record Advice(String summary, List<EmailAction> actions) {
           ? List.of(EmailAction.SEND_AGAIN)
           : List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
     }
+    if (email.discardedRejection().orElse(null) == Situation.ADDRESS_UNKNOWN
+        && !email.wasCorrectedSince()) {
+      return List.of(EmailAction.CORRECT_ADDRESS);
+    }
     return switch (situation) {
       case ADDRESS_UNKNOWN -> List.of(EmailAction.CORRECT_ADDRESS);
       case BOUNCED, SUPPRESSED, ADDRESS_IN_DOUBT ->

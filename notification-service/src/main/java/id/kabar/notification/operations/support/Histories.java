@@ -17,6 +17,7 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RequestedEmail;
 import id.kabar.notification.recovery.webhooks.BounceSources;
+import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.EmailStatuses;
 import id.kabar.notification.status.HistoryQueries;
@@ -72,7 +73,11 @@ class Histories {
 
   /** A role that may act on an email may see its subject. */
   OrderHistory afterAction(UUID subjectId, Principal account) {
-    return find(subjectId, false, true, account).orElseThrow();
+    return afterCorrection(subjectId, null, account);
+  }
+
+  OrderHistory afterCorrection(UUID subjectId, @Nullable Long resent, Principal account) {
+    return find(subjectId, false, true, account, resent).orElseThrow();
   }
 
   /**
@@ -83,6 +88,11 @@ class Histories {
    * @param subjects whether to show the subjects of messages
    */
   Optional<OrderHistory> find(UUID subjectId, boolean full, boolean subjects, Principal account) {
+    return find(subjectId, full, subjects, account, null);
+  }
+
+  private Optional<OrderHistory> find(
+      UUID subjectId, boolean full, boolean subjects, Principal account, @Nullable Long resent) {
     boolean causes = TechnicalCauses.areShownTo(account);
     HistorySubject subject = null;
     OrderActivity activity = OrderActivity.NONE;
@@ -115,11 +125,12 @@ class Histories {
       return Optional.empty();
     }
     var origins = new EmailOrigins(events, records, attachments, messages, kinds, full);
+    List<EmailFacts> facts = statuses.facts(activity, records, attachments);
     List<EmailStatus> emails =
-        statuses.facts(activity, records, attachments).stream()
+        facts.stream()
             .map(email -> EmailStatus.of(email, origins, summaries, previews, bounces, subjects))
             .toList();
-    List<Step> steps = Timeline.of(order, activity, records, origins, emails, causes);
+    List<Step> steps = Timeline.of(order, activity, records, origins, facts, causes);
     List<Wait> waits = waits(order, emails, records);
     String verdict =
         activity.rejectedReports().stream()
@@ -153,7 +164,8 @@ class Histories {
             emails,
             steps,
             waits,
-            note));
+            note,
+            resent));
   }
 
   private static List<UUID> idsOfMessages(OrderActivity activity) {
@@ -225,6 +237,9 @@ class Histories {
     }
     if (email.situation() == Situation.DISCARDED && email.state() == EmailState.BOUNCED) {
       return subject + "bounced, and was discarded.";
+    }
+    if (email.situation() == Situation.ERASED) {
+      return subject + Labels.phrase(EmailState.ERASED) + ".";
     }
     if (email.situation() == Situation.UNSUBSCRIBED) {
       return subject + "was not delivered because the recipient has unsubscribed.";

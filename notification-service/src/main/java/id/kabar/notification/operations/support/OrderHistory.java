@@ -1,5 +1,6 @@
 package id.kabar.notification.operations.support;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param steps in chronological order
  * @param waits what has not happened yet, and why
  * @param note why the history may be incomplete
+ * @param resent only after a correction with {@code sendFailed}: the number of resends to the
+ *     submitted address since the order has had it, whichever request queued them
  */
 record OrderHistory(
     UUID orderId,
@@ -38,4 +41,5 @@ record OrderHistory(
     List<EmailStatus> emails,
     List<Step> steps,
     List<Wait> waits,
-    @Nullable String note) {}
+    @Nullable String note,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long resent) {}

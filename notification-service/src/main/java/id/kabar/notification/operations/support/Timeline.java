@@ -11,6 +11,7 @@ import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.RejectedReport;
 import id.kabar.notification.provider.bounces.MailboxAction;
+import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
@@ -51,7 +52,7 @@ final class Timeline {
       OrderActivity activity,
       OrderRecords records,
       EmailOrigins origins,
-      List<EmailStatus> emails,
+      List<EmailFacts> emails,
       boolean causes) {
     var timeline = new Timeline(origins, causes);
     if (order != null) {
@@ -332,7 +333,7 @@ final class Timeline {
     return records.email(email).map(StoredEmail::sentAt).filter(at::isBefore).orElse(at);
   }
 
-  private void action(OrderRecords.Action action, OrderRecords records, List<EmailStatus> emails) {
+  private void action(OrderRecords.Action action, OrderRecords records, List<EmailFacts> emails) {
     String by = action.operator();
     String reason = suffix(": ", origins.shownReason(action.eventId(), action.reason()));
     if (action.action().equals("ARRIVED")) {
@@ -354,7 +355,8 @@ final class Timeline {
     boolean byResend =
         records.emails().stream().anyMatch(each -> action.at().equals(each.resentAt()));
     boolean handled =
-        emails.stream().anyMatch(it -> it.handled() && Objects.equals(it.id(), action.eventId()));
+        emails.stream()
+            .anyMatch(it -> it.wasHandled() && Objects.equals(it.id(), action.eventId()));
     String closedBy = handled ? "Marked as handled by " : "Discarded by ";
     String plain =
         action.action().equals("REDRIVE")

@@ -8,6 +8,7 @@ import id.kabar.notification.status.EmailFacts;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -31,13 +32,14 @@ public class Arrivals {
     this.audit = audit;
   }
 
-  /** Takes a transaction for each, and returns how many have arrived. */
+  /** Takes a transaction for each, and returns how many it has closed. */
   public int confirmAll(List<DeadLetter> unknown, String operator, @Nullable String reason) {
     int arrived = 0;
     for (DeadLetter each : unknown) {
       try {
-        if (each.orderId() != null && each.eventId() != null) {
-          confirm(each.orderId(), each.eventId(), operator, reason);
+        if (each.orderId() != null
+            && each.eventId() != null
+            && confirm(each.orderId(), each.eventId(), operator, reason)) {
           arrived++;
         }
       } catch (RedeliveryRejected skipped) {
@@ -47,8 +49,9 @@ public class Arrivals {
     return arrived;
   }
 
-  /** Works while order-service is unavailable. */
-  public void confirm(UUID order, UUID emailId, String operator, @Nullable String reason) {
+  /** Returns false if it was already recorded as sent. Works while order-service is unavailable. */
+  public boolean confirm(UUID order, UUID emailId, String operator, @Nullable String reason) {
+    var recorded = new AtomicBoolean();
     locked.withoutEvents(
         order,
         emailId,
@@ -68,6 +71,8 @@ public class Arrivals {
           }
           jdbc.sql(RECORD).params(operator, emailId).update();
           audit.record(new AuditEntry(operator, "ARRIVED", open.id(), null, 1, reason, null));
+          recorded.set(true);
         });
+    return recorded.get();
   }
 }

@@ -14,10 +14,14 @@ import id.kabar.notification.recovery.redelivery.RedeliveryPolicy.Intent;
 import id.kabar.notification.restore.PossiblySentEmails;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.Situation;
+import id.kabar.notification.status.StoredEmail;
+import id.kabar.support.addresses.StoredAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -45,8 +49,12 @@ public class Replacements {
    * Sends the emails that may have failed at an earlier address of the customer, or waited for a
    * correction, to the current one, each once per correction. The inbox sends them in the sequence
    * of their events.
+   *
+   * @return the number of resends to this address since the order has had it, whichever request
+   *     queued them; 0 if another correction has already replaced it
    */
-  public void afterCorrection(UUID order, String operator, String reason) {
+  public long afterCorrection(UUID order, StoredAddress address, String operator, String reason) {
+    var resent = new AtomicLong();
     locked.withEvents(
         order,
         null,
@@ -61,7 +69,11 @@ public class Replacements {
                   .filter(Decision.SendNew.class::isInstance)
                   .map(Decision.SendNew.class::cast)
                   .filter(
-                      each -> each.email().records().email(correctionKey(order, each)).isEmpty())
+                      each ->
+                          each.email()
+                              .records()
+                              .email(correctionKey(order, each.email()))
+                              .isEmpty())
                   .toList();
           if (!due.isEmpty()) {
             // Checked once, or an order with more such emails than the limit could never be fixed.
@@ -69,10 +81,32 @@ public class Replacements {
           }
           for (Decision.SendNew each : due) {
             var request =
-                new RedeliveryRequest(order, correctionKey(order, each), null, operator, reason);
+                new RedeliveryRequest(
+                    order, correctionKey(order, each.email()), null, operator, reason);
             enqueue(each, request, each.email().progress().at());
           }
+          String pattern = address.exactPattern();
+          resent.set(
+              Stream.concat(
+                      due.stream().map(Decision.SendNew::email),
+                      emails.stream().filter(each -> isResendToCurrentAddress(order, each)))
+                  .filter(each -> requireNonNull(each.event()).recipient().matches(pattern))
+                  .count());
         });
+    return resent.get();
+  }
+
+  /**
+   * A resend's address is stored only masked, so its time decides. A correction's own resend
+   * follows it too closely for the clocks of two services, and is recognized by its id.
+   */
+  private static boolean isResendToCurrentAddress(UUID order, EmailFacts email) {
+    StoredEmail stored = email.stored();
+    return stored != null
+        && stored.resentAt() != null
+        && email.isForCustomer()
+        && (!email.wasCorrectedAfter(stored.resentAt())
+            || stored.eventId().equals(correctionKey(order, email)));
   }
 
   /**
@@ -129,9 +163,8 @@ public class Replacements {
   /**
    * The same until the next correction, so a repeated request does not resend a resend that failed.
    */
-  private static UUID correctionKey(UUID order, Decision.SendNew due) {
-    EmailFacts email = due.email();
-    OrderEvent event = due.event();
+  private static UUID correctionKey(UUID order, EmailFacts email) {
+    OrderEvent event = requireNonNull(email.event());
     if (email.situation() == Situation.ADDRESS_IN_DOUBT) { // confirming an address is no correction
       return UUID.nameUUIDFromBytes(("confirmation:" + email.id()).getBytes(UTF_8));
     }

@@ -144,7 +144,8 @@ class AdviceTest {
             circumstance.startsWith("forced"),
             null,
             false,
-            circumstance.equals("shared"));
+            circumstance.equals("shared"),
+            false);
     List<DeadLetter> deadLetters =
         cause == null
             ? List.of()

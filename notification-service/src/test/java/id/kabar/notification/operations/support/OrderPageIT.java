@@ -136,6 +136,79 @@ class OrderPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void handledEmailIsSentAgainOnlyToAnEnteredAddressAndKeepsItsHistory() {
+    UUID order = orderWithBouncedReceipt();
+    operator().post("/orders/" + order + "/emails/" + event + "/handled", Map.of());
+    open("#/orders/" + order, "agent");
+
+    browser.click("#emails .send-again");
+    assertThat(browser.is("document.querySelector('#act-to').required")).isTrue();
+    browser.find("#act-to").sendKeys("siti@neu.example", Keys.ENTER);
+
+    browser.shows("#emails > :nth-child(2) .summary", "accepted");
+    assertThat(browser.text("#email-" + event + " .badge")).isEqualTo("Sent again");
+    assertThat(browser.text("#email-" + event))
+        .contains("Marked as handled by operator")
+        .doesNotContain("Discarded");
+    assertThat(ORDERS.correctionsOf(order)).isEmpty();
+  }
+
+  /** The two addresses have the same masked form. */
+  @Test
+  void secondOfTwoAgentsReadsThatNothingWentToTheirAddress() {
+    UUID order = orderWithBouncedReceipt();
+    try (Browser colleague = Browser.start()) {
+      colleague.open("http://localhost:" + port + "/#/orders/" + order, "sari", "look");
+      open("#/orders/" + order, "agent");
+      colleague.click("#emails .correct-address");
+      browser.click("#emails .correct-address");
+
+      assertThat(correct(colleague, order, "siti@neu.example")).contains("1 email will be sent");
+      colleague.shows("#emails > :nth-child(2) .summary", "accepted");
+
+      assertThat(correct(browser, order, "sity@neu.example"))
+          .contains("No email was sent again to this address");
+      assertThat(one(Integer.class, "select count(*) from resend")).isOne();
+      assertThat(colleague.errors()).isEmpty();
+    }
+  }
+
+  @Test
+  void correctionClaimsNoCountIfAnOlderServiceResponds() {
+    UUID order = orderWithBouncedReceipt();
+    open("#/orders/" + order, "agent");
+    browser.run(
+        """
+        const send = fetch;
+        window.fetch = async (url, options) => {
+          const response = await send(url, options);
+          return options.method === 'POST' ? Response.json({ ...await response.json(), resent: undefined }) : response;
+        };
+        """);
+    browser.click("#emails .correct-address");
+
+    assertThat(correct(browser, order, "siti@neu.example")).doesNotContain("sent again");
+    browser.shows("#emails > :nth-child(2) .summary", "accepted");
+  }
+
+  @Test
+  void arrivalIsNotClaimedForAnEmailThatAColleagueHasSentMeanwhile() {
+    UUID order = orderWithUnknownOutcome();
+    open("#/orders/" + order, "agent");
+    browser.click("#emails .arrived");
+    operator()
+        .post(
+            "/orders/" + order + "/emails/" + event + "/send-again",
+            Map.of("key", UUID.randomUUID(), "acceptDuplicate", true));
+    awaitSent(event);
+
+    browser.click("#act-do");
+
+    browser.shows("#notice", "The email is");
+    assertThat(browser.text("#notice")).contains("already recorded as sent");
+  }
+
+  @Test
   void retypingTheAddressThatFailedSendsNothing() {
     UUID order = paidOrder(event);
     awaitSent(event);
@@ -331,6 +404,7 @@ class OrderPageIT extends ServiceWithWebhooks {
     browser.click("#emails .arrived");
     browser.click("#act-do");
 
+    browser.shows("#notice", "recorded as arrived");
     browser.shows("#emails .summary", "agent confirmed that it arrived");
     assertThat(PROVIDER.callsFor(event)).isZero();
   }
@@ -569,6 +643,21 @@ class OrderPageIT extends ServiceWithWebhooks {
     browser.click("#back");
     browser.find("#recent:not([aria-busy])");
     assertThat(browser.errors()).isNotEmpty().allMatch(error -> error.contains("404"));
+  }
+
+  private UUID orderWithBouncedReceipt() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    report("g" + event, "bounced", messageOf(event));
+    return order;
+  }
+
+  /** Submits the open dialog, and returns the notice. */
+  private static String correct(Browser agent, UUID order, String address) {
+    ORDERS.showsCorrection(order, address);
+    agent.find("#act-to").sendKeys(address, Keys.ENTER);
+    agent.shows("#notice", "corrected to " + address);
+    return agent.text("#notice");
   }
 
   /** An earlier attempt had no result, and its idempotency key has expired. */

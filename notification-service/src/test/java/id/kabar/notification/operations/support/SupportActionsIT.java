@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.ServiceWithWebhooks;
+import id.kabar.notification.deadletter.DeadLetter;
+import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.operations.maintenance.Pruning;
+import id.kabar.notification.recovery.redelivery.Arrivals;
 import id.kabar.notification.status.Delay;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.Situations;
@@ -41,6 +44,8 @@ class SupportActionsIT extends ServiceWithWebhooks {
 
   @Autowired Situations situations;
   @Autowired Pruning pruning;
+  @Autowired Arrivals arrivals;
+  @Autowired DeadLetterQueries deadLetterQueries;
 
   @BeforeAll
   static void addKind() throws IOException {
@@ -548,13 +553,95 @@ class SupportActionsIT extends ServiceWithWebhooks {
           email,
           "DISCARDED",
           "This address does not exist; the email was marked as handled, so nothing is left to do.",
-          "SEND_AGAIN");
+          "CORRECT_ADDRESS");
       assertThat(audit(email)).containsExactly("agent DISCARD");
     }
 
     ORDERS.showsCorrection(order, RIGHT);
     correct().expect(200);
     assertThat(resendsOfOrder()).isZero();
+    assertThat(advice(rejected).required("actions")).hasToString("[\"SEND_AGAIN\",\"PREVIEW\"]");
+  }
+
+  @Test
+  void resendNeitherAddsNorRemovesTheMarkAsHandled() {
+    bounce(sentReceipt(), FULL);
+    UUID rejected = rejected(request(ADDRESS), "No such user");
+    UUID onlyResent = rejected(request(ADDRESS), "No such user");
+    List.of(receipt, rejected).forEach(email -> handled(email).expect(200));
+    assertThat(advice(receipt).at("/actions/0").asString()).isEqualTo("SEND_AGAIN");
+
+    for (UUID email : List.of(receipt, rejected, onlyResent)) {
+      sendAgain(email, UUID.randomUUID(), ",\"to\":\"" + RIGHT + "\"").expect(200);
+      awaitSent(replacementOf(email));
+
+      boolean marked = !email.equals(onlyResent);
+      assertThat(plainSteps(email).contains("Marked as handled by agent")).isEqualTo(marked);
+      assertThat(get("/dead-letters/" + idOf(email)).requiredAt("/letter/handled").asBoolean())
+          .isEqualTo(marked);
+      assertThat(advice(email).required("handled").asBoolean()).isFalse();
+    }
+  }
+
+  @Test
+  void erasureNeitherAddsNorRemovesTheMarkAsHandled() {
+    UUID bounced = bounce(sentReceipt(), NO_SUCH_USER);
+    UUID marked = bounce(sent(request(ADDRESS)), NO_SUCH_USER);
+    handled(marked).expect(200);
+
+    ORDERS.showsErasure(order);
+    ORDERS.erased(order, receipt);
+    eventually().until(() -> deadLetterOf(bounced).startsWith("DISCARDED"));
+
+    assertThat(List.of(bounced, marked))
+        .map(email -> advice(email).required("handled").asBoolean())
+        .containsExactly(false, true);
+    assertThat(advice(bounced).required("label").asString()).isEqualTo("Customer erased");
+    assertThat(situations.of(List.of(bounced)).get(bounced).handled()).isFalse();
+    assertThat(get("/dead-letters/" + idOf(bounced)).requiredAt("/letter/handled").asBoolean())
+        .isFalse();
+    handled(bounced).expect(409);
+  }
+
+  @Test
+  void correctionCountsTheResendsToItsAddressWhicheverRequestQueuedThem() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    UUID second = bounce(sent(request(ADDRESS)), NO_SUCH_USER);
+    UUID oneOff = bounce(sent(request(ADDRESS)), NO_SUCH_USER);
+    ORDERS.showsCorrection(order, RIGHT);
+    sendAgain(second, UUID.randomUUID(), "").expect(200);
+    sendAgain(oneOff, UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
+
+    assertThat(resentTo(RIGHT)).isEqualTo(2);
+    List.of(receipt, second, oneOff).forEach(email -> awaitSent(replacementOf(email)));
+    assertThat(resentTo("Siti@NEU.example")).isEqualTo(2);
+
+    jdbc.sql("update resend set at = at - interval '1 minute' where event_id = ?")
+        .param(replacementOf(receipt))
+        .update();
+    assertThat(resentTo(RIGHT)).as("although order-service's clock is ahead").isEqualTo(2);
+  }
+
+  @Test
+  void correctionThatAColleagueHasOvertakenCountsNoResend() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    ORDERS.showsCorrection(order, "sity@neu.example");
+    ORDERS.showsCorrection(order, RIGHT);
+
+    assertThat(resentTo("sity@neu.example")).isZero();
+
+    assertThat(bodyOf(awaited(replacementOf(receipt)))).contains(RIGHT);
+    assertThat(resentTo(RIGHT)).isOne();
+  }
+
+  @Test
+  void confirmationOfSeveralArrivalsDoesNotCountThatOfAColleague() {
+    sentReceipt();
+    UUID unknown = unknown(request(ADDRESS));
+    DeadLetter selected = deadLetterQueries.find(idOf(unknown)).orElseThrow();
+    arrived(unknown).expect(200);
+
+    assertThat(arrivals.confirmAll(List.of(selected), "operator", null)).isZero();
   }
 
   @Test
@@ -816,6 +903,13 @@ class SupportActionsIT extends ServiceWithWebhooks {
             "POST",
             "/orders/" + order + "/corrections",
             "{\"to\":\"%s\",\"sendFailed\":true}".formatted(RIGHT));
+  }
+
+  private int resentTo(String address) {
+    return support()
+        .post("/orders/" + order + "/corrections", Map.of("to", address, "sendFailed", true))
+        .required("resent")
+        .asInt();
   }
 
   private Response sendAgain(UUID email, UUID key, String fields) {
