@@ -1,5 +1,5 @@
 // The dialog that confirms every change.
-import { byId, element, messageOf, typedById } from './dom.js';
+import { byId, element, messageOf, showProblem, typedById } from './dom.js';
 import { inWords } from './format.js';
 import { refresh } from './live.js';
 
@@ -9,7 +9,7 @@ import { refresh } from './live.js';
  * @property {string} text
  * @property {string} label of the button that confirms
  * @property {(input: {reason?: string, to?: string, perSecond: number}) => Promise<unknown>} run
- * @property {(result: any) => void} [done] gets the result of `run`, after the dialog has closed
+ * @property {(result: any) => void} [done] gets the result of `run`, after the dialog has closed; by then, the user may have opened another
  * @property {string} [warning] must be acknowledged with a checkbox of this label
  * @property {Record<string, number>} [refusals] what a bulk action skips, by reason
  * @property {'required' | 'optional' | null} [to] whether to request an address
@@ -29,6 +29,7 @@ document.body.insertAdjacentHTML('beforeend', `<dialog id="act" aria-labelledby=
     <label class="wide" id="act-reason-label"><span></span> <input id="act-reason" type="text" maxlength="500" autocomplete="off"></label>
     <label id="act-rate-label"><span></span> <input id="act-rate" type="number" min="1" max="500" value="50"></label>
     <p id="act-problem" class="problem" role="alert" hidden></p>
+    <p id="act-running" class="soft" role="status"></p>
     <div class="buttons end">
       <button type="button" id="act-cancel">Cancel</button>
       <button type="submit" id="act-do"></button>
@@ -39,9 +40,18 @@ document.body.insertAdjacentHTML('beforeend', `<dialog id="act" aria-labelledby=
 const dialog = typedById('act', HTMLDialogElement);
 const form = typedById('act-form', HTMLFormElement);
 const submit = typedById('act-do', HTMLButtonElement);
+const cancel = typedById('act-cancel', HTMLButtonElement);
 
-/** @type {Pick<Confirmation, 'run' | 'done'>} */
-let pending = { run: () => Promise.resolve() };
+/** @type {Pick<Confirmation, 'title' | 'run' | 'done'>} */
+let shown = { title: '', run: () => Promise.resolve() };
+
+/** @param {boolean} running */
+function showRequest(running, problem = '') {
+  submit.disabled = cancel.disabled = running;
+  byId('act-running').textContent = running ? 'Waiting for Kabar’s response. The request can no longer be cancelled.' : '';
+  byId('act-problem').textContent = problem;
+  byId('act-problem').hidden = !problem;
+}
 
 /**
  * @param {string} id
@@ -62,6 +72,7 @@ const valueOf = id => typedById(id, HTMLInputElement).value.trim() || undefined;
  * @param {Confirmation} confirmation
  */
 export function confirmAction({ title, text, label, run, done, warning, refusals = {}, to, reason, rate, danger, none = false }) {
+  if (dialog.open) return; // a slow dry run must not replace what the user has opened since
   form.reset();
   byId('act-title').textContent = title;
   byId('act-text').textContent = text.replaceAll(/\s+/g, ' ');
@@ -71,27 +82,30 @@ export function confirmAction({ title, text, label, run, done, warning, refusals
   showField('act-to', to && (to === 'required' ? 'Email address' : 'Different address, for this email only (optional)'), to === 'required');
   showField('act-reason', reason && 'Reason for the audit log' + (reason === 'required' ? '' : ' (optional)'), reason === 'required');
   showField('act-rate', rate && 'Emails per second');
-  byId('act-problem').hidden = true;
+  showRequest(false);
   submit.textContent = label;
   submit.className = danger ? 'danger' : 'main';
   submit.disabled = none;
-  pending = { run, done };
+  shown = { title, run, done };
   dialog.showModal();
 }
 
-byId('act-cancel').addEventListener('click', () => dialog.close());
+cancel.addEventListener('click', () => dialog.close());
+// A browser lets a page prevent only the first of two `cancel` events.
+addEventListener('keydown', event => event.key === 'Escape' && dialog.open && cancel.disabled && event.preventDefault());
 form.addEventListener('submit', async event => {
   event.preventDefault();
-  submit.disabled = true;
-  const { run, done } = pending;
+  const action = shown;
+  const isShown = () => dialog.open && shown === action; // Back closes the dialog even while its request runs
+  showRequest(true);
   try {
-    const result = await run({ reason: valueOf('act-reason'), to: valueOf('act-to'), perSecond: Number(valueOf('act-rate')) });
-    dialog.close();
-    done?.(result);
+    const result = await action.run({ reason: valueOf('act-reason'), to: valueOf('act-to'), perSecond: Number(valueOf('act-rate')) });
+    if (isShown()) dialog.close();
+    action.done?.(result);
     await refresh();
   } catch (problem) {
-    byId('act-problem').textContent = messageOf(problem).replace(/^to: (?=must|has)/, 'The text '); // the API names its field
-    byId('act-problem').hidden = false;
-    submit.disabled = false;
+    const message = messageOf(problem).replace(/^to: (?=must|has)/, 'The text '); // the API names its field
+    if (isShown()) showRequest(false, message);
+    else showProblem(`${action.title} – ${message}`);
   }
 });

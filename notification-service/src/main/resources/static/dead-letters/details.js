@@ -101,20 +101,20 @@ byId('letter-full').addEventListener('click', () => loadDetails(shown.letter.id,
   showProblem(problem);
 }));
 
+/** Closes the details, unless the user has opened those of another dead letter during the request. */
+function showResult({ id, state, detail }, success) {
+  if (shown.letter.id === id) byId('letter').close();
+  if (state === 'OPEN') notify(`Dead letter ${id} is still open: ${detail}`, true);
+  else announce(`Dead letter ${id} ${success}.`);
+}
+
 byId('letter-replay').addEventListener('click', () => {
   const { letter: { id }, obstacle } = shown;
   confirmAction({
-    title: `Replay dead letter ${id}?`,
-    text: obstacle ? obstacle.explanation : 'The email is queued for sending again.',
-    reason: obstacle ? 'required' : null,
-    label: obstacle ? 'Force replay' : 'Replay',
-    danger: Boolean(obstacle),
-    run: async ({ reason }) => {
-      const { state, detail } = await request('POST', `/dead-letters/${id}/replay`, obstacle ? { force: true, reason } : {});
-      byId('letter').close();
-      if (state === 'OPEN') notify(`Dead letter ${id} is still open: ${detail}`, true);
-      else announce(`Dead letter ${id} is queued for sending.`);
-    },
+    title: `Replay dead letter ${id}?`, text: obstacle ? obstacle.explanation : 'The email is queued for sending again.',
+    reason: obstacle ? 'required' : null, label: obstacle ? 'Force replay' : 'Replay', danger: Boolean(obstacle),
+    run: ({ reason }) => request('POST', `/dead-letters/${id}/replay`, obstacle ? { force: true, reason } : {}),
+    done: letter => showResult(letter, 'is queued for sending'),
   });
 });
 
@@ -122,10 +122,7 @@ byId('letter-discard').addEventListener('click', () => {
   const id = shown.letter.id;
   confirmAction({
     title: `Discard dead letter ${id}?`, text: 'The email will not be sent.', reason: 'required', label: 'Discard', danger: true,
-    run: async ({ reason }) => {
-      await request('POST', `/dead-letters/${id}/discard`, { reason });
-      byId('letter').close();
-      announce(`Dead letter ${id} was discarded.`);
-    },
+    run: ({ reason }) => request('POST', `/dead-letters/${id}/discard`, { reason }),
+    done: letter => showResult(letter, 'was discarded'),
   });
 });

@@ -1,4 +1,4 @@
-// The filter of the dead letters. The URL's fragment holds it: #/?cause=REJECTED&until=2026-03-14T10:15
+// The filter of the dead letters. The URL's fragment holds it: #/?cause=REJECTED&until=2026-03-14T10:15:00Z
 import { byId, notify } from '../dom.js';
 import { CAUSES, UUID, formatTime } from '../format.js';
 import { refresh } from '../live.js';
@@ -8,19 +8,34 @@ const form = byId('filter');
 const fields = [...form.elements].filter(field => field.name);
 const defaultOf = field => field.name === 'state' ? 'OPEN' : '';
 const isTime = field => field.type === 'datetime-local';
+const incompleteField = () => fields.find(field => !field.validity.valid);
 
-/** The fields that differ from their defaults, as the query of a URL. */
-export const filterQuery = () => new URLSearchParams(
-    fields.filter(field => field.value !== defaultOf(field) || !field.validity.valid).map(field => [field.name, field.value])).toString();
+/** A fragment of only digits opens that dead letter. */
+const inUrl = () => new URLSearchParams(location.hash.replace(/^#(\d+$|\/?\??)/, ''));
+
+/** Changes whenever the filter does, and is empty without one. */
+export const filterKey = () => inUrl().toString() + (incompleteField()?.name ?? '');
+
+/** Without an offset, a time would select other rows in each time zone. */
+const isInstant = text => /^\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+(Z|[+-]\d\d:\d\d)$/.test(text) && !isNaN(new Date(text));
+const localTime = at => new Date(at - at.getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+
+function isReadable([name, value]) {
+  const field = fields.find(each => each.name === name);
+  if (!field || inUrl().getAll(name).length > 1) return false;
+  if (field.options) return [...field.options].some(option => option.value === value);
+  return !value || !isTime(field) || isInstant(value);
+}
 
 export const selectsOpen = () => ['OPEN', ''].includes(form.elements.state.value);
 
 /** Returns the filter as the API takes it, or fails with the reason why it cannot be applied. */
 export async function readFilter(get) {
-  const incomplete = fields.find(field => !field.validity.valid);
+  const incomplete = incompleteField();
   if (incomplete) throw new Error(`Enter both a date and a time for “${incomplete.labels[0].textContent.trim()}”, or clear it.`);
-  const wanted = Object.fromEntries(fields.filter(field => field.value.trim())
-      .map(field => [field.name, isTime(field) ? new Date(field.value).toISOString() : field.value.trim()]));
+  const unreadable = [...inUrl()].find(entry => !isReadable(entry));
+  if (unreadable) throw new Error(`The page cannot read “${unreadable.join('=')}” in its URL. Set that filter again, or choose Clear.`);
+  const wanted = Object.fromEntries(fields.map(field => [field.name, inUrl().get(field.name)?.trim() ?? defaultOf(field)]).filter(([, value]) => value));
   if (!wanted.orderId || UUID.test(wanted.orderId)) return wanted;
   const { orders } = await get('/orders?' + new URLSearchParams({ orderNumber: wanted.orderId }));
   if (orders.length === 0) throw new Error(`No order has the number “${wanted.orderId}”.`);
@@ -38,20 +53,28 @@ export function filterInWords(wanted) {
   return words.join(', ');
 }
 
-const inUrl = () => new URLSearchParams(location.hash.replace(/^[^?]*/, ''));
-
 function followUrl() {
   form.reset(); // also clears a date without a time
-  for (const field of fields) field.value = inUrl().get(field.name) ?? defaultOf(field);
-  if (filterQuery()) byId('filters').open = true;
+  for (const field of fields) {
+    const value = inUrl().get(field.name) ?? defaultOf(field);
+    if (!isTime(field)) field.value = value;
+    else if (isInstant(value)) field.value = localTime(new Date(value));
+  }
+  if (filterKey()) byId('filters').open = true;
 }
 
-/** Each digit of a time is a change, and Back does not walk through those. */
-function apply({ target }) {
-  const query = filterQuery();
-  history[isTime(target) && inUrl().has(target.name) ? 'replaceState' : 'pushState'](null, '', query ? `#/?${query}` : '#/');
+function apply(query, replace = false) {
+  history[replace ? 'replaceState' : 'pushState'](null, '', query ? `#/?${query}` : '#/');
   notify('');
   refresh();
+}
+
+/** Keeps the URL's other values, which their fields may be unable to show. */
+function applyField({ target: field }) {
+  const query = inUrl();
+  if (field.value === defaultOf(field)) query.delete(field.name);
+  else query.set(field.name, isTime(field) ? new Date(field.value).toISOString() : field.value);
+  apply(query.toString(), isTime(field) && inUrl().has(field.name)); // each digit of a time is a change, and Back skips those
 }
 
 form.elements.state.append(...Object.entries({ ...STATES, DISCARDED: 'Handled or discarded' }).map(([state, name]) => new Option(name, state)), new Option('All', ''));
@@ -59,10 +82,10 @@ form.elements.cause.append(new Option('All', ''), ...Object.entries(CAUSES).map(
 followUrl();
 
 form.addEventListener('submit', event => event.preventDefault());
-form.addEventListener('change', apply);
-byId('clear').addEventListener('click', event => {
-  form.reset();
-  apply(event);
+form.addEventListener('change', applyField);
+byId('clear').addEventListener('click', () => {
+  apply('');
+  followUrl();
 });
 addEventListener('popstate', () => {
   for (const dialog of document.querySelectorAll('dialog')) dialog.close(); // it belongs to the previous filter

@@ -5,7 +5,7 @@ import { causeName, logClues, plural, time } from '../format.js';
 import { keepUpdated, refresh } from '../live.js';
 import { request } from '../session.js';
 import { isUnknown, openDetails, orderLink, retryOf, stateOf, titleOf } from './details.js';
-import { filterInWords, filterQuery, readFilter, selectsOpen } from './filter.js';
+import { filterInWords, filterKey, readFilter, selectsOpen } from './filter.js';
 
 const PAGE = 50;
 
@@ -16,77 +16,58 @@ function showCauses(counts) {
       : `${all.toLocaleString()} open: ` + open.map(([cause, states]) => `${states.OPEN.toLocaleString()} ${causeName(cause).toLowerCase()}`).join(', ');
 }
 
-// Replays
-
-/** In the words of `kabar dead-letters replay`. */
-function outcomesOf({ state, today, replayed, refused, waiting }) {
-  const notQueued = Object.values(today).reduce((rest, count) => rest - count, replayed);
-  return Object.entries({
-    'sent': today.RESOLVED, 'being sent': today.REPLAYED, 'failed again': today.OPEN, 'discarded': today.DISCARDED,
-    'replaced by a new email or still unreadable': notQueued, 'skipped': refused, [state === 'RUNNING' ? 'waiting' : 'left open']: waiting,
-  }).filter(([, count]) => count > 0).map(([outcome, count]) => `${count.toLocaleString()} ${outcome}`).join(', ');
+/** Adds, moves and removes only the elements that have changed, so that the focus stays where it is. */
+function showEach(parent, prefix, records, create, update) {
+  const shown = new Set(records.map(record => prefix + record.id));
+  for (const item of [...parent.children]) if (!shown.has(item.id)) item.remove();
+  records.forEach((record, position) => {
+    const item = document.getElementById(prefix + record.id) ?? Object.assign(create(record), { id: prefix + record.id });
+    if (parent.children[position] !== item) parent.insertBefore(item, parent.children[position] ?? null);
+    update(item, record);
+  });
 }
+
+// Replays. Version 0.12.0 responds without `summary` and `outcomes`.
+
+const jobInWords = job => `Replay ${job.id} by ${job.request.by} is ${job.summary ?? job.state.toLowerCase()}.`
+    + (job.waitsFor ? ` Waiting for ${job.waitsFor}.` : '');
+
+const cancelJob = id => request('POST', `/dead-letters/jobs/${id}/cancel`).then(job => announce(jobInWords(job)), showProblem).then(refresh);
+
+const jobItem = ({ id }) => element('li', '', element('p'), Object.assign(element('progress'), { ariaLabel: 'Replay ' + id }),
+    Object.assign(button('Cancel', () => cancelJob(id), 'may-operate'), { ariaLabel: 'Cancel replay ' + id }));
 
 function showJobs(jobs) {
-  const recent = jobs.filter(job => job.state === 'RUNNING' || Date.now() - new Date(job.endedAt) < 600000).slice(0, 5);
+  const recent = jobs.filter(job => job.state === 'RUNNING' || job.outcomes?.BEING_SENT || Date.now() - new Date(job.endedAt) < 600000).slice(0, 5);
   byId('jobs-section').hidden = recent.length === 0;
-  byId('jobs-section').classList.toggle('ended', recent.every(job => job.state !== 'RUNNING' && !job.today.OPEN));
-  const shown = new Set(recent.map(job => 'job-' + job.id));
-  for (const item of [...byId('jobs').children]) if (!shown.has(item.id)) item.remove();
-  for (const job of recent) {
-    let item = document.getElementById('job-' + job.id);
-    if (!item) {
-      const cancel = button('Cancel', () => cancelJob(job.id), 'may-operate');
-      cancel.setAttribute('aria-label', 'Cancel replay ' + job.id);
-      item = element('li', '', element('p'), element('progress'), cancel);
-      item.id = 'job-' + job.id;
-      byId('jobs').append(item);
-    }
-    item.querySelector('p').textContent = `Replay ${job.id} by ${job.request.by} is ${job.state.toLowerCase()}: ${outcomesOf(job)}.`
-        + (job.waitsFor ? ` Waiting for ${job.waitsFor}.` : '');
-    item.querySelector('progress').max = Math.max(1, job.letters);
-    item.querySelector('progress').value = job.replayed + job.refused;
-    item.querySelector('progress').setAttribute('aria-label', 'Replay ' + job.id);
-    item.querySelector('progress').hidden = item.querySelector('button').hidden = job.state !== 'RUNNING';
-  }
+  byId('jobs-section').classList.toggle('ended', recent.every(job => job.state !== 'RUNNING' && !job.outcomes?.FAILED_AGAIN));
+  showEach(byId('jobs'), 'job-', recent, jobItem, (item, job) => {
+    const [text, progress, cancel] = item.children;
+    text.textContent = jobInWords(job);
+    progress.max = Math.max(1, job.letters);
+    progress.value = job.replayed + job.refused;
+    progress.hidden = cancel.hidden = job.state !== 'RUNNING';
+  });
 }
 
-async function cancelJob(id) {
-  try {
-    const job = await request('POST', `/dead-letters/jobs/${id}/cancel`);
-    announce(`Replay ${id} was cancelled; ${plural(job.waiting, 'dead letter')} not replayed.`);
-  } catch (problem) {
-    showProblem(problem);
-  }
-  refresh();
-}
-
-// The table: touches only what changed, so that the focus stays where it is
+// The table
 
 let pages = 1;
 
 function row(letter) {
   const box = Object.assign(element('input'), { type: 'checkbox', value: letter.id, ariaLabel: 'Select dead letter ' + letter.id });
-  const made = element('tr', '',
-      element('td', 'id', button(letter.id, () => openDetails(letter.id))),
+  return element('tr', '',
+      element('td', 'id', Object.assign(button(letter.id, () => openDetails(letter.id)), { ariaLabel: 'Dead letter ' + letter.id })),
       element('td', 'order', orderLink(letter), element('span', 'detail customer')),
       element('td', 'when', time(letter.lastFailedAt)),
       element('td', 'what', element('span', 'cause'), element('span', 'detail failure'), element('span', 'detail clues'),
           element('label', 'check may-operate', box, 'Select')),
       element('td', 'where', element('span', 'state'), element('span', 'detail retry')),
       element('td', 'number attempts'), element('td', 'number replays'));
-  made.id = 'letter-' + letter.id;
-  made.querySelector('button').setAttribute('aria-label', 'Dead letter ' + letter.id);
-  return made;
 }
 
 function showLetters(letters, more, whyNone = 'No dead letters match the filter.') {
-  const body = byId('letters');
-  const shown = new Set(letters.map(letter => 'letter-' + letter.id));
-  for (const item of [...body.children]) if (!shown.has(item.id)) item.remove();
-  letters.forEach((letter, position) => {
-    const item = document.getElementById('letter-' + letter.id) ?? row(letter);
-    if (body.children[position] !== item) body.insertBefore(item, body.children[position] ?? null);
+  showEach(byId('letters'), 'letter-', letters, row, (item, letter) => {
     const title = item.querySelector('.order a');
     if (title && title.textContent !== titleOf(letter)) title.textContent = titleOf(letter); // an erasure removes a subject
     item.querySelector('.when').replaceChildren(time(letter.lastFailedAt));
@@ -128,16 +109,16 @@ async function findLetters(get) {
 let listed = null;
 
 async function loadLetters(get) {
-  const query = filterQuery();
+  const query = filterKey();
   if (query !== listed) pages = 1;
   byId('filter-active').textContent = query ? ' (active)' : '';
   try {
     const { found, more } = await findLetters(get);
-    if (query !== filterQuery()) return;
+    if (query !== filterKey()) return;
     showLetters(found, more);
     listed = query;
   } catch (problem) {
-    if (query !== filterQuery()) return;
+    if (query !== filterKey()) return;
     if (query === listed) throw problem; // the rows stay, marked as out of date
     showLetters([], false, messageOf(problem));
     listed = null;
@@ -154,47 +135,30 @@ async function load(get) {
 
 // Bulk actions: each applies only to what its dry run has counted
 
-async function bulkFilter() {
-  const { state, ...wanted } = await readFilter(path => request('GET', path));
-  return wanted.copies ? { ...wanted, copies: wanted.copies === 'true' } : wanted;
+/** `confirmationOf` gets the dry run's report, the filter in words, and a function that sends the real request. */
+async function confirmBulk(path, confirmationOf) {
+  const { state, copies, ...others } = await readFilter(lookup => request('GET', lookup));
+  const wanted = copies ? { ...others, copies: copies === 'true' } : others;
+  const dry = await request('POST', path, { ...wanted, dryRun: true });
+  confirmAction(confirmationOf(dry, filterInWords(wanted), options => request('POST', path, { ...wanted, ...dry.counted, ...options })));
 }
 
-byId('replay-all').addEventListener('click', async () => {
-  try {
-    const wanted = await bulkFilter();
-    const dry = await request('POST', '/dead-letters/replay', { ...wanted, dryRun: true });
-    confirmAction({
-      title: 'Replay these dead letters?',
-      text: `${dry.replayed.toLocaleString()} of ${plural(dry.matched, 'open dead letter')} ${filterInWords(wanted)} will be replayed`
-          + (dry.notLookedAt ? `, ${dry.notLookedAt.toLocaleString()} exceed the limit of one request.` : '.'),
-      refusals: dry.refusals, reason: 'optional', rate: true, label: 'Replay', none: dry.replayed === 0,
-      run: async ({ reason, perSecond }) => {
-        const report = await request('POST', '/dead-letters/replay', { ...wanted, ...dry.counted, perSecond, reason, limit: dry.matched - dry.notLookedAt });
-        announce(report.job ? `Replay ${report.job.id} started for ${plural(report.job.letters - report.job.refused, 'dead letter')}.` : 'No dead letters were left to replay.');
-      },
-    });
-  } catch (problem) {
-    showProblem(problem);
-  }
-});
+byId('replay-all').addEventListener('click', () => confirmBulk('/dead-letters/replay', (dry, filter, send) => ({
+  title: 'Replay these dead letters?',
+  text: `${dry.replayed.toLocaleString()} of ${plural(dry.matched, 'open dead letter')} ${filter} will be replayed`
+      + (dry.notLookedAt ? `, ${dry.notLookedAt.toLocaleString()} exceed the limit of one request.` : '.'),
+  refusals: dry.refusals, reason: 'optional', rate: true, label: 'Replay', none: dry.replayed === 0,
+  run: ({ reason, perSecond }) => send({ perSecond, reason, limit: dry.matched - dry.notLookedAt }),
+  done: ({ job }) => announce(job ? jobInWords(job) : 'No dead letters were left to replay.'),
+})).catch(showProblem));
 
-byId('discard-all').addEventListener('click', async () => {
-  try {
-    const wanted = await bulkFilter();
-    const dry = await request('POST', '/dead-letters/discard', { ...wanted, dryRun: true });
-    confirmAction({
-      title: 'Discard these dead letters?',
-      text: `${plural(dry.discarded, 'open dead letter')} ${filterInWords(wanted)} will be discarded. Their emails will not be sent.`,
-      reason: 'required', label: 'Discard', danger: true, none: dry.discarded === 0,
-      run: async ({ reason }) => {
-        const done = await request('POST', '/dead-letters/discard', { ...wanted, ...dry.counted, reason, limit: dry.discarded });
-        announce(`${plural(done.discarded, 'dead letter')} discarded.`);
-      },
-    });
-  } catch (problem) {
-    showProblem(problem);
-  }
-});
+byId('discard-all').addEventListener('click', () => confirmBulk('/dead-letters/discard', (dry, filter, send) => ({
+  title: 'Discard these dead letters?',
+  text: `${plural(dry.discarded, 'open dead letter')} ${filter} will be discarded. Their emails will not be sent.`,
+  reason: 'required', label: 'Discard', danger: true, none: dry.discarded === 0,
+  run: ({ reason }) => send({ reason, limit: dry.discarded }),
+  done: ({ discarded }) => announce(`${plural(discarded, 'dead letter')} discarded.`),
+})).catch(showProblem));
 
 byId('arrived').addEventListener('click', () => {
   const ids = [...byId('letters').querySelectorAll('.check:not([hidden]) :checked')].map(box => Number(box.value));

@@ -35,11 +35,18 @@ public class UnreadableDeadLetters {
   public boolean identify(long id) {
     DeadLetterContent content = queries.content(id);
     try {
-      return assign(id, kinds.read(content.type(), content.payload()));
+      if (assign(id, kinds.read(content.type(), content.payload()))) {
+        return true;
+      }
+      recordFailure(id, "its event already has another dead letter");
     } catch (UnreadableRecord e) {
-      jdbc.sql(MARK_STILL_UNREADABLE).param("id", id).param("detail", e.reason()).update();
-      return false;
+      recordFailure(id, e.reason());
     }
+    return false;
+  }
+
+  private void recordFailure(long id, String detail) {
+    jdbc.sql(MARK_STILL_UNREADABLE).param("id", id).param("detail", detail).update();
   }
 
   private boolean assign(long id, Envelope event) {

@@ -19,6 +19,7 @@ import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.support.addresses.StoredAddress;
+import id.kabar.notification.recovery.redelivery.GivenReplays;
 import id.kabar.support.database.SqlFile;
 import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
@@ -123,6 +124,27 @@ class QueuePlansIT {
         "insert into reported_email select gen_random_uuid(), gen_random_uuid() from generate_series(1, 20000)");
 
     assertReadsAtMost(MAX_BUFFERS_PER_EMAIL, enqueue);
+  }
+
+  @Test
+  void listOfReplayJobsReadsFewBuffersPerDeadLetter() {
+    var replays = new GivenReplays(store);
+    planOnEmptyTables(replays::list);
+    store.run(
+        """
+        insert into processed_event (event_id, order_id, state, attempts)
+        select gen_random_uuid(), gen_random_uuid(), 'UNSENT', 1 from generate_series(1, 2000);
+        insert into dead_letter
+            (reference, event_id, cause, detail, state, attempts, first_failed_at, last_failed_at, headers)
+        select event_id, event_id, 'REJECTED', '', 'REPLAYED', 1, now(), now(), '[]' from processed_event;
+        insert into replay_job (kind, requested_by, filter, per_second, state, letters, ended_at)
+        values ('OPERATOR', 'dewi', 'all', 50, 'DONE', 2000, now());
+        insert into replay_item (job_id, position, letter_id, due_at)
+        select j.id, d.id, d.id, now() from replay_job j, dead_letter d
+        """);
+
+    assertReadsAtMost(2_000 * 12, replays::list);
+    assertThat(replays.list().getFirst().summary()).isEqualTo("still sending: 2,000 being sent");
   }
 
   @Test

@@ -178,6 +178,11 @@ public final class Browser
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
   }
 
+  /** Emulates a time zone, such as Asia/Jakarta. An empty one restores the machine's. */
+  public void timeZone(String zone) {
+    driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+  }
+
   public WebElement find(String css) {
     return driver.findElement(By.cssSelector(css));
   }

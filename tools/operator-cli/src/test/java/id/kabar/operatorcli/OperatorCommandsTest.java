@@ -226,12 +226,11 @@ class OperatorCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          --all    | "state":"DONE","replayed":3,"today":{"RESOLVED":2,"REPLAYED":1}      | Replay 3 is done: 2 sent, 1 being sent.
-          --all    | "state":"DONE","replayed":1,"refused":2,"today":{"OPEN":1}           | Replay 3 is done: 1 failed again, 2 skipped.
-          --all    | "state":"DONE","replayed":1,"today":{}                               | Replay 3 is done: 1 replaced by a new email or still unreadable.
-          --all    | "state":"CANCELLED","replayed":1,"waiting":4,"today":{"DISCARDED":1} | Replay 3 is cancelled: 1 discarded, 4 left open.
-          --detach | "state":"DONE"                                                       | Replay 3 has started.
-          --json   | "state":"DONE"                                                       | { "id" : 3, "state" : "DONE" }
+          --all    | "state":"DONE","summary":"done: 1 replaced by a new email" | Replay 3 is done: 1 replaced by a new email.
+          --all    | "state":"DONE","summary":"still sending: 1 being sent"     | Replay 3 is still sending: 1 being sent.
+          --all    | "state":"DONE","replayed":1,"refused":2,"today":{}         | Replay 3 is done: 1 replayed, 2 skipped.
+          --detach | "state":"DONE"                                             | Replay 3 has started.
+          --json   | "state":"DONE"                                             | { "id" : 3, "state" : "DONE" }
           """)
   void replayBeginsWithItsResult(String option, String job, String expected) throws IOException {
     String started = "{\"matched\":5,\"job\":{\"id\":3,\"state\":\"RUNNING\"}}";

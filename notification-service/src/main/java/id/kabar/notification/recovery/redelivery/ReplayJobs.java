@@ -2,10 +2,10 @@ package id.kabar.notification.recovery.redelivery;
 
 import id.kabar.notification.event.Rows;
 import id.kabar.notification.sending.state.SendingState;
+import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,17 +17,18 @@ public class ReplayJobs {
 
   private static final String CREATE = SqlFile.read(ReplayJobs.class, "create-replay-job.sql");
   private static final String CANCEL = SqlFile.read(ReplayJobs.class, "cancel-replay-job.sql");
+  private static final String LIST = SqlFile.read(ReplayJobs.class, "list-replay-jobs.sql");
 
-  private static final String FIND = "select * from replay_job_progress where id = :job";
-
-  private static final String LIST =
-      "select * from replay_job_progress where cast(:before as bigint) is null or id < :before order by id desc limit :limit";
+  private static final String SKIP =
+      "update replay_job set refused = refused + :count where id = :job";
 
   private final JdbcClient jdbc;
+  private final QueueStatements statements;
   private final SendingState sending;
 
-  ReplayJobs(JdbcClient jdbc, SendingState sending) {
+  ReplayJobs(JdbcClient jdbc, QueueStatements statements, SendingState sending) {
     this.jdbc = jdbc;
+    this.statements = statements;
     this.sending = sending;
   }
 
@@ -56,6 +57,11 @@ public class ReplayJobs {
         .single();
   }
 
+  /** Counts dead letters as refused that another request has closed or replayed first. */
+  void skip(long job, int count) {
+    jdbc.sql(SKIP).param("job", job).param("count", count).update();
+  }
+
   /**
    * Reopens the job's dead letters that were not claimed yet, with the unknown outcomes that it
    * overrode. Returns false if there was none.
@@ -70,19 +76,14 @@ public class ReplayJobs {
   }
 
   public Optional<ReplayJob> find(long job) {
-    return jdbc.sql(FIND).param("job", job).query((row, _) -> job(row)).optional();
+    return list(job + 1, 1).stream().filter(found -> found.id() == job).findAny();
   }
 
   /** Returns the newest first. */
   public List<ReplayJob> list(@Nullable Long before, int limit) {
-    return jdbc.sql(LIST)
-        .param("before", before)
-        .param("limit", limit)
-        .query((row, _) -> job(row))
-        .list();
-  }
-
-  private ReplayJob job(ResultSet row) throws SQLException {
-    return ReplayJob.of(row, sending.status().reason() != null);
+    return statements.query(
+        LIST,
+        Map.of("before", before == null ? Long.MAX_VALUE : before, "limit", limit),
+        (row, _) -> ReplayJob.of(row, sending.status().reason() != null));
   }
 }

@@ -111,7 +111,8 @@ public class Replays {
             .toList();
     queue.clearUnknownOutcomes(replayed);
     List<Long> ids = replayed.stream().map(DeadLetter::id).toList();
-    queue.replay(ids, request, ReplayKind.REPLAY, job, false);
+    int queued = queue.replay(ids, request, ReplayKind.REPLAY, job, false);
+    jobs.skip(job, ids.size() - queued);
     audit.record(
         new AuditEntry(
             request.by(),
@@ -121,8 +122,7 @@ public class Replays {
             found.size(),
             request.reason(),
             job));
-    log.info(
-        "Operator {} started replay job {} with {} dead letters", request.by(), job, ids.size());
+    log.info("Operator {} started replay job {} with {} dead letters", request.by(), job, queued);
     return job;
   }
 

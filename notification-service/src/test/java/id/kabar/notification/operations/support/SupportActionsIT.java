@@ -724,6 +724,8 @@ class SupportActionsIT extends ServiceWithWebhooks {
     JsonNode today = get("/dead-letters/jobs/" + job.required("id")).required("today");
     assertThat(today.path("RESOLVED").asInt(0)).isZero();
     assertThat(today.path("DISCARDED").asInt(0)).isOne();
+    assertThat(get("/dead-letters/jobs/" + job.required("id")).path("outcomes"))
+        .hasToString("{\"DISCARDED\":1}");
   }
 
   @Test

@@ -23,7 +23,7 @@ public final class GivenReplays {
     when(sending.status()).thenReturn(active);
     this.store = store;
     this.queue = new ReplayQueue(store.jdbc, store.statements, new SimpleMeterRegistry());
-    this.jobs = new ReplayJobs(store.jdbc, sending);
+    this.jobs = new ReplayJobs(store.jdbc, store.statements, sending);
   }
 
   /** Returns how many dead letters were enqueued. */
@@ -39,6 +39,10 @@ public final class GivenReplays {
     queue.clearUnknownOutcome(event);
     queue.replay(deadLettersOf(event), request, ReplayKind.REPLAY, job, false);
     return job;
+  }
+
+  public List<ReplayJob> list() {
+    return jobs.list(null, 20);
   }
 
   public boolean cancel(long job) {

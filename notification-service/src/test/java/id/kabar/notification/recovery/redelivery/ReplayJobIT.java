@@ -135,6 +135,7 @@ class ReplayJobIT extends RunningService {
     assertThat(events)
         .filteredOn(event -> deadLetterOf(event).equals("OPEN REJECTED"))
         .hasSize(5 - replayed);
+    assertThat(job(job).at("/outcomes/LEFT_OPEN").asInt(0)).isEqualTo(5 - replayed);
     assertThat(post(cancel, null).status()).isEqualTo(409);
   }
 
@@ -170,17 +171,31 @@ class ReplayJobIT extends RunningService {
         .contains("\"discarded\":2");
   }
 
+  @Test
+  void deadLetterThatAnotherOperatorDiscardsFirstIsSkipped() throws Exception {
+    List<UUID> events = rejected(2);
+    String discard =
+        "update dead_letter set state = 'DISCARDED', settled_at = now() where event_id = ? returning id";
+
+    long replay = whileHolding(discard, events.getFirst(), () -> replay(since(events)));
+
+    awaitDeadLetter(events.getLast(), "RESOLVED REJECTED");
+    assertThat(job(replay).get("refused").intValue()).isOne();
+    assertThat(job(replay).path("outcomes")).hasToString("{\"SENT\":1,\"SKIPPED\":1}");
+  }
+
   /** Lets an operator act while a copy of the event's dead letter is being recorded. */
   private <T> T whileWritingTo(UUID event, Callable<T> act) throws Exception {
+    return whileHolding("select id from dead_letter where event_id = ? for update", event, act);
+  }
+
+  private <T> T whileHolding(String lock, UUID event, Callable<T> act) throws Exception {
     try (ExecutorService operators = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<T> response =
           new TransactionTemplate(transactions)
               .execute(
                   _ -> {
-                    jdbc.sql("select id from dead_letter where event_id = ? for update")
-                        .param(event)
-                        .query(Long.class)
-                        .single();
+                    jdbc.sql(lock).param(event).query(Long.class).single();
                     Future<T> begun = operators.submit(act);
                     eventually().until(() -> begun.isDone() || deadLetterIsAwaited());
                     return begun;

@@ -3,7 +3,7 @@ package id.kabar.notification.operations.support.deadletters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.OrderPaidRecords;
-import id.kabar.notification.RunningService;
+import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
 import java.util.List;
@@ -17,11 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** The dead-letter page in a browser. */
 @Tag("slow")
-class DeadLetterPageIT extends RunningService {
+class DeadLetterPageIT extends ServiceWithWebhooks {
 
   @RegisterExtension static final Browser browser = new Browser();
 
@@ -31,6 +32,11 @@ class DeadLetterPageIT extends RunningService {
         .update();
     jdbc.sql("update replay_job set ended_at = now() - interval '1 h' where ended_at is not null")
         .update();
+  }
+
+  @AfterEach
+  void restoreTimeZone() {
+    browser.timeZone("");
   }
 
   @AfterEach
@@ -75,9 +81,7 @@ class DeadLetterPageIT extends RunningService {
 
   @Test
   void unreadableDeadLetterIsNotShownAsQueued() {
-    records().value("key", "poison", "id.kabar.OrderPaid.v1");
-    String open = "select coalesce(max(id), 0) from dead_letter where state = 'OPEN'";
-    long id = eventually().until(() -> one(Long.class, open), deadLetter -> deadLetter > 0);
+    long id = unreadable();
     open();
     browser.click("#letter-%s button".formatted(id));
     browser.click("#letter-replay");
@@ -103,7 +107,7 @@ class DeadLetterPageIT extends RunningService {
   }
 
   @Test
-  void replayCountsTheEmailsThatFailedAgain() {
+  void replayThatFailedAgainIsNotCreditedWithALaterOne() {
     rejected(2);
     PROVIDER.answers(422);
     open();
@@ -112,10 +116,179 @@ class DeadLetterPageIT extends RunningService {
     browser.click("#act-do");
 
     browser.shows("#jobs", "is done: 2 failed again.");
+    PROVIDER.reset();
+
+    operator().post("/dead-letters/replay", Map.of());
+
+    browser.shows("#jobs", "is done: 2 sent.");
+    assertThat(browser.text("#jobs"))
+        .containsSubsequence("is done: 2 sent.", "is done: 2 replayed again later.");
+  }
+
+  @Test
+  void replayCountsEachEmailOnceAndIsDoneOnlyWhenAllAreSent() {
+    rejected(2);
+    suspendSending();
+    operator().post("/dead-letters/replay", Map.of("perSecond", 500));
+    open();
+    assertThat(browser.text("#jobs")).contains("is running: 2 waiting.");
+
+    PROVIDER.holdResponses();
+    activateSending();
+    browser.shows("#jobs", "is still sending: 2 being sent.");
+
+    PROVIDER.releaseResponses();
+    browser.shows("#jobs", "is done: 2 sent.");
+  }
+
+  @Test
+  void replayCountsNewEmailsAndUnreadableRecordsSeparately() {
+    unreadable();
+    UUID event = UUID.randomUUID();
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    report("g" + event, "bounced", messageOf(event));
+    awaitDeadLetter(event, "OPEN BOUNCED");
+
+    operator().post("/dead-letters/replay", Map.of("force", true, "reason", "unblocked"));
+
+    awaitSent(one(UUID.class, "select event_id from resend where order_id = ?", order));
+    open();
+    assertThat(browser.text("#jobs"))
+        .contains("done: 1 replaced by a new email, 1 still unreadable.");
+  }
+
+  @Test
+  void replayOfThePreviousReleaseIsShownWithoutCounts() {
+    rejected();
+    open();
+    browser.run(
+        """
+        const send = fetch;
+        window.fetch = async (url, options) => new Response(
+            JSON.stringify(await (await send(url, options)).json(), (name, value) => ['summary', 'outcomes'].includes(name) ? undefined : value));
+        """);
+
+    browser.click("#replay-all");
+    browser.click("#act-do");
+
+    browser.shows("#jobs", "by operator is done.");
+  }
+
+  @Test
+  void dialogCannotBeCancelledWhileItsRequestRuns() {
+    long id = idOf(rejected());
+    open();
+    beginToDiscard(id);
+
+    assertThat(browser.find("#act-cancel").isEnabled()).isFalse();
+    browser.press(Keys.ESCAPE);
+    browser.press(Keys.ESCAPE);
+    browser.press(Keys.ESCAPE);
+    assertThat(browser.text("#act")).contains("Waiting for Kabar’s response");
+
+    operator().post("/dead-letters/" + id + "/discard", Map.of("reason", "a colleague"));
+    browser.run("release()");
+    browser.shows("#act-problem", "already resolved or discarded");
+    assertThat(browser.errors()).singleElement().asString().contains("409");
+    assertThat(browser.text("#act")).doesNotContain("Waiting");
+    browser.press(Keys.ESCAPE);
+    eventually().until(() -> !browser.isVisible("#act"));
   }
 
   @ParameterizedTest
-  @CsvSource({"#discard-all, 1 dead letter discarded.", "#replay-all, started for 1 dead letter."})
+  @CsvSource({"false, was discarded", "true, already resolved or discarded"})
+  void resultAfterBackIsANoticeAndSparesTheNextDialog(boolean fails, String notice) {
+    List<Long> ids = rejected(2).stream().map(this::idOf).toList();
+    open();
+    browser.run("history.pushState(null, '', '#/')");
+    beginToDiscard(ids.getFirst());
+    browser.run("history.back()");
+    eventually().until(() -> !browser.isVisible("#act"));
+    browser.click("#letter-%s button".formatted(ids.getLast()));
+    browser.click("#letter-discard");
+    browser.find("#act-reason").sendKeys("half a reas");
+    if (fails) {
+      operator().post("/dead-letters/" + ids.getFirst() + "/discard", Map.of("reason", "x"));
+    }
+
+    browser.run("release()");
+
+    eventually().until(() -> browser.isVisible("#notice, #act-problem"));
+    assertThat(browser.isVisible("#act-problem")).isFalse();
+    assertThat(browser.text("#notice")).contains("letter " + ids.getFirst(), notice);
+    assertThat(browser.is("act.open && letter.open")).isTrue();
+    assertThat(browser.find("#act-reason").getDomProperty("value")).isEqualTo("half a reas");
+    assertThat(browser.find("#act-do").isEnabled()).isTrue();
+    assertThat(browser.errors()).hasSize(fails ? 1 : 0);
+  }
+
+  @Test
+  void supportPageAlsoShowsAnErrorAfterBack() {
+    UUID event = UUID.randomUUID();
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    browser.open("http://localhost:" + port + "/", "operator", "secret");
+    browser.run("location.hash = '#/orders/" + order + "'");
+    holdChanges();
+    browser.click("#emails .send-again");
+    browser.find("#act-to").sendKeys("no address", Keys.ENTER);
+    browser.run("history.back()");
+    eventually().until(() -> !browser.isVisible("#act"));
+
+    browser.run("release()");
+
+    eventually()
+        .until(
+            () ->
+                browser.is(
+                    "!!document.querySelector('#notice:not([hidden]), #act-problem:not([hidden])')"));
+    assertThat(browser.errors()).singleElement().asString().contains("400");
+    assertThat(browser.text("#notice")).contains("Send again", "The text");
+  }
+
+  @Test
+  void urlSelectsTheSameTimeInEveryTimeZone() {
+    List<UUID> events = rejected(2);
+    String fail = "update dead_letter set last_failed_at = ?::timestamptz where event_id = ?";
+    jdbc.sql(fail).params("2020-01-02T03:14:00Z", events.getFirst()).update();
+    jdbc.sql(fail).params("2020-01-02T03:16:00Z", events.getLast()).update();
+    browser.timeZone("Asia/Jakarta");
+    open();
+    browser.run(
+        """
+        const field = document.querySelector('[name=until]');
+        field.value = '2020-01-02T10:15';
+        field.dispatchEvent(new Event('change', { bubbles: true }));
+        """);
+
+    browser.timeZone("Europe/Berlin");
+    browser.open(browser.url());
+
+    assertThat(browser.find("[name=until]").getDomProperty("value")).isEqualTo("2020-01-02T04:15");
+    browser.shows("#letter-" + idOf(events.getFirst()), "Rejected");
+    assertThat(browser.all("#letters tr")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"until=yesterday", "since=2020-01-02T10:15", "cause=NONE", "casue=POISON"})
+  void unreadableUrlSelectsNothing(String filter) {
+    rejected();
+
+    open("#/?" + filter);
+
+    assertThat(browser.isVisible("#letters tr, #discard-all:enabled, #replay-all:enabled"))
+        .isFalse();
+    browser.shows("#none", "cannot read “" + filter + "”");
+    browser.click("[name=state] [value='']");
+    assertThat(browser.url()).contains(filter.substring(0, 10));
+    browser.click("#clear");
+    browser.shows("#letters", "Rejected");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"#discard-all, 1 dead letter discarded.", "#replay-all, : 1"})
   void bulkActionSparesWhatWasOpenedAfterItsCount(String button, String result) {
     List<UUID> counted = rejected(3);
     open();
@@ -375,8 +548,38 @@ class DeadLetterPageIT extends RunningService {
     browser.assertAccessible("dead-letter");
   }
 
+  private long unreadable() {
+    records().value("key", "poison", "id.kabar.OrderPaid.v1");
+    String open = "select coalesce(max(id), 0) from dead_letter where state = 'OPEN'";
+    return eventually().until(() -> one(Long.class, open), deadLetter -> deadLetter > 0);
+  }
+
+  /** Delays the page's POST requests until it calls {@code release()}. */
+  private static void holdChanges() {
+    browser.run(
+        """
+        const send = fetch;
+        const released = new Promise(resolve => window.release = resolve);
+        window.fetch = async (url, options) => {
+          if (options.method === 'POST') await released;
+          return send(url, options);
+        };
+        """);
+  }
+
+  private static void beginToDiscard(long id) {
+    holdChanges();
+    browser.click("#letter-%s button".formatted(id));
+    browser.click("#letter-discard");
+    browser.find("#act-reason").sendKeys("called", Keys.ENTER);
+  }
+
   private void open() {
-    browser.open("http://localhost:%s/dead-letters/".formatted(port), "operator", "secret");
+    open("");
+  }
+
+  private void open(String fragment) {
+    browser.open("http://localhost:" + port + "/dead-letters/" + fragment, "operator", "secret");
     browser.shows("#waiting", "open");
   }
 }
