@@ -1,5 +1,5 @@
 // Keeps a page up to date while it is visible.
-import { messageOf, notify } from './dom.js';
+import { byId, messageOf, notify } from './dom.js';
 import { loadRole, request } from './session.js';
 
 /** @typedef {(path: string) => Promise<any>} Get */
@@ -9,18 +9,18 @@ const INTERVAL_MILLIS = 3000;
 
 /** @type {Load} */
 let load = () => Promise.resolve();
-let outdated = false;
+let warning = '';
 
-/** Loads the page's data, and shows a notice for as long as that fails. */
+/** Loads the page's data, and shows a notice for as long as that fails. The error of an action takes precedence. */
 async function update(background = false) {
   try {
     await loadRole();
     await load(path => request('GET', path, undefined, { background }), background);
-    if (outdated) notify('');
-    outdated = false;
+    if (byId('notice').textContent === warning) notify('');
   } catch (problem) {
-    outdated = true;
-    notify(`This page may be out of date: ${messageOf(problem)}`, true);
+    if (byId('notice').matches('.bad') && byId('notice').textContent !== warning) return;
+    warning = `This page may be out of date: ${messageOf(problem)}`;
+    notify(warning, true);
   }
 }
 

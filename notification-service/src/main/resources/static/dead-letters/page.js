@@ -29,7 +29,7 @@ function showEach(parent, prefix, records, create, update) {
 
 // Replays. Version 0.12.0 responds without `summary` and `outcomes`.
 
-const jobInWords = job => `Replay ${job.id} by ${job.request.by} is ${job.summary ?? job.state.toLowerCase()}.`
+const jobInWords = job => `Replay ${job.id} by ${job.request.by} ${job.summary ? `is ${job.summary}` : 'has no known result'}.`
     + (job.waitsFor ? ` Waiting for ${job.waitsFor}.` : '');
 
 const cancelJob = id => request('POST', `/dead-letters/jobs/${id}/cancel`).then(job => announce(jobInWords(job)), showProblem).then(refresh);

@@ -39,7 +39,9 @@ async function postWithAddress(path, body) {
       addressField.readOnly &&= wasLocked;
       throw problem;
     }
-    throw new Error(`${explained ? problem.message : 'Kabar did not respond.'} The request may have taken effect, so its address is locked. Repeating it sends no second email.`);
+    // Closing the dialog unlocks the address, and the next dialog makes a new request.
+    const advice = addressField.readOnly ? 'so its address is locked. Repeating it sends no second email' : 'so check the order before you try again';
+    throw new Error(`${explained ? problem.message : 'Kabar did not respond.'} The request may have taken effect, ${advice}.`);
   });
   addressField.readOnly &&= wasLocked;
   return order;

@@ -27,7 +27,7 @@ const isCause = code => latestFlow.causes.some(cause => cause.code === code);
 
 function showDelay() {
   // Below the mark, the number of sent emails would read as that of the waiting ones.
-  if (markStages(suspendedAt).includes('provider')) showCount('provider', suspendedAt ? 'Stopped' : 'Slow', `accepts ${suspendedAt ? 'no' : 'too few'} emails`);
+  if (markStages(suspendedAt).includes('provider')) showCount('provider', suspendedAt ? 'Stopped' : 'Delayed', suspendedAt ? 'accepts no emails' : 'emails wait for it');
   else showCount('provider', sent, 'sent in the last hour');
 }
 

@@ -228,7 +228,7 @@ class OperatorCommandsTest {
           """
           --all    | "state":"DONE","summary":"done: 1 replaced by a new email" | Replay 3 is done: 1 replaced by a new email.
           --all    | "state":"DONE","summary":"still sending: 1 being sent"     | Replay 3 is still sending: 1 being sent.
-          --all    | "state":"DONE","replayed":1,"refused":2,"today":{}         | Replay 3 is done: 1 replayed, 2 skipped.
+          --all    | "state":"DONE","replayed":1,"refused":2,"today":{}         | Replay 3 has started.
           --detach | "state":"DONE"                                             | Replay 3 has started.
           --json   | "state":"DONE"                                             | { "id" : 3, "state" : "DONE" }
           """)

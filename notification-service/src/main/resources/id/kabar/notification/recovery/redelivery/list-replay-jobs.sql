@@ -12,8 +12,8 @@ from (select * from replay_job where id < :before order by id desc limit :limit)
          with item as materialized (
              select i.due_at, letter.state,
                     case when (select job_id from inbox where event_id = d.event_id) = j.id then 'WAITING'
-                         -- Each replay sets replayed_at to its own due time.
-                         when d.replayed_at > i.due_at then 'REPLAYED_AGAIN'
+                         -- Each replay sets replayed_at to its own due time. A cancelled one reopens it without a failure.
+                         when d.replayed_at > i.due_at and (d.state <> 'OPEN' or d.last_failed_at >= d.replayed_at) then 'REPLAYED_AGAIN'
                          when letter.state = 'REPLAYED' then 'BEING_SENT'
                          when letter.state = 'OPEN' then 'FAILED_AGAIN'
                          when letter.state = 'DISCARDED' then 'DISCARDED'

@@ -162,7 +162,7 @@ class OverviewPageIT extends ServiceWithWebhooks {
           .update();
 
       browser.shows("#causes", "Emails wait too long");
-      assertThat(browser.text("#stage-provider")).contains("Slow", "Held up here");
+      assertThat(browser.text("#stage-provider")).contains("Delayed", "Held up here");
       assertThat(browser.text("#stages")).containsOnlyOnce("Held up here");
     } finally {
       PROVIDER.releaseResponses();

@@ -623,6 +623,21 @@ class SupportActionsIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void correctionCountsAColleaguesResendThatStillWaits() {
+    bounce(sentReceipt(), NO_SUCH_USER);
+    suspendSending();
+    ORDERS.showsCorrection(order, "sity@neu.example");
+    assertThat(resentTo("sity@neu.example")).isOne();
+    ORDERS.showsCorrection(order, RIGHT);
+
+    assertThat(resentTo(RIGHT)).isOne();
+
+    activateSending();
+    assertThat(bodyOf(awaited(replacementOf(receipt)))).contains(RIGHT);
+    assertThat(resendsOfOrder()).isOne();
+  }
+
+  @Test
   void correctionThatAColleagueHasOvertakenCountsNoResend() {
     bounce(sentReceipt(), NO_SUCH_USER);
     ORDERS.showsCorrection(order, "sity@neu.example");

@@ -40,15 +40,9 @@ final class ReplayReport {
     if (!job.isObject()) {
       return "Nothing was replayed, because no open dead letter matched.";
     }
-    String state = text(job, "state");
-    if (state.equals("RUNNING")) {
+    if (text(job, "state").equals("RUNNING") || !job.has("summary")) { // 0.12.0 has no summary
       return sentence(
           job, "Replay {id} has started. `kabar dead-letters jobs {id}` shows its progress.");
-    }
-    if (!job.has("summary")) { // version 0.12.0
-      String progress = state.toLowerCase(Locale.ROOT);
-      return sentence(
-          job, "Replay {id} is " + progress + ": {replayed} replayed, {refused} skipped.");
     }
     return sentence(job, "Replay {id} is {summary}.");
   }

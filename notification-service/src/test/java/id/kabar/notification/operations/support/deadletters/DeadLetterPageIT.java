@@ -126,6 +126,46 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void cancelledReplayDoesNotHideThatAnEarlierOneFailed() {
+    rejected(2);
+    PROVIDER.answers(422);
+    operator().post("/dead-letters/replay", Map.of("perSecond", 500));
+    open();
+    browser.shows("#jobs", "is done: 2 failed again.");
+    suspendSending();
+    String job = operator().post("/dead-letters/replay", Map.of()).requiredAt("/job/id").asString();
+
+    operator().post("/dead-letters/jobs/" + job + "/cancel", Map.of());
+
+    browser.shows("#jobs", "is cancelled: 2 left open.");
+    assertThat(browser.text("#jobs")).contains("is done: 2 failed again.");
+  }
+
+  @Test
+  void errorAfterBackDoesNotInviteARepeatAndOutlastsAnOutage() {
+    UUID event = UUID.randomUUID();
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    browser.open("http://localhost:" + port + "/", "operator", "secret");
+    browser.run("location.hash = '#/orders/" + order + "'");
+    browser.click("#emails .send-again");
+    browser.run(
+        """
+        window.failedPolls = 0;
+        const outage = new Promise((_, reject) => window.fail = () => reject(new TypeError('offline')));
+        window.fetch = url => outage.finally(() => failedPolls += String(url).includes('/emails?') ? 1 : 0);
+        """);
+    browser.click("#act-do");
+    browser.run("history.back()");
+    eventually().until(() -> !browser.isVisible("#act"));
+
+    browser.run("fail()");
+    eventually().until(() -> browser.is("failedPolls > 1"));
+
+    assertThat(browser.text("#notice")).contains("check the order").doesNotContain("Repeating");
+  }
+
+  @Test
   void replayCountsEachEmailOnceAndIsDoneOnlyWhenAllAreSent() {
     rejected(2);
     suspendSending();
@@ -172,7 +212,7 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     browser.click("#replay-all");
     browser.click("#act-do");
 
-    browser.shows("#jobs", "by operator is done.");
+    browser.shows("#jobs", "by operator has no known result.");
   }
 
   @Test
