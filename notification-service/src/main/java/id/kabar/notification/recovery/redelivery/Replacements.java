@@ -98,7 +98,8 @@ public class Replacements {
 
   /**
    * A resend's address is stored only masked, so its time decides. A correction's own resend
-   * follows it too closely for the clocks of two services, and is recognized by its id. A resend that still waits goes to the current address in any case.
+   * follows it too closely for the clocks of two services, and is recognized by its id. A resend
+   * that still waits goes to the current address in any case.
    */
   private static boolean isResendToCurrentAddress(UUID order, EmailFacts email) {
     StoredEmail stored = email.stored();

@@ -6,7 +6,6 @@ import static id.kabar.operatorcli.output.Table.text;
 import id.kabar.operatorcli.output.CutOff;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
-import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 
 /** Prints the result of {@code dead-letters replay}. */
