@@ -411,7 +411,8 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
 
   @Test
   void noticeAppearsInViewOfAScrolledPage() {
-    long id = idOf(rejected(5).getFirst());
+    UUID event = rejected(5).getFirst();
+    long id = idOf(event);
     browser.size(360, 400);
     open();
 
@@ -425,6 +426,7 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
             browser.is(
                 "(it => it.top >= 0 && it.bottom <= innerHeight)(notice.getBoundingClientRect())"))
         .isTrue();
+    awaitSent(event); // or the next test's provider could reject it
   }
 
   @Test
