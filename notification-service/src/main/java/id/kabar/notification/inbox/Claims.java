@@ -1,26 +1,17 @@
 package id.kabar.notification.inbox;
 
-import static java.util.stream.Collectors.toSet;
-
-import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.Rows;
-import id.kabar.notification.event.StoredEvent;
-import id.kabar.notification.event.StoredHeaders;
 import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
-import id.kabar.notification.provider.conversion.SenderForm;
 import id.kabar.notification.restore.KeyWindows;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.settings.NotificationSettings;
-import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
-import id.kabar.support.logging.Story;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +35,6 @@ public class Claims {
   private static final String CLAIM = SqlFile.read(Claims.class, "claim.sql");
   private static final String DUE_LANES = SqlFile.read(Claims.class, "due-lanes.sql");
   private static final String UNTRIED_DUE_AT = SqlFile.read(Claims.class, "untried-due-at.sql");
-  private static final String MARK_MAY_BE_SENT = SqlFile.read(Claims.class, "mark-may-be-sent.sql");
 
   private static final String INSTANCE =
       "notification-service:" + ProcessHandle.current().pid() + "/";
@@ -57,14 +46,6 @@ public class Claims {
   private static final int WIDE_WINDOW = 500;
 
   private static final int MAX_STATEMENTS = 5;
-
-  /** After this many claims in a row have expired, the email is set aside. */
-  private static final int MAX_EXPIRIES = 5;
-
-  private static final String SET_ASIDE =
-      "This email may be crashing notification-service: "
-          + MAX_EXPIRIES
-          + " attempts in a row ended without a result. Find the cause in that service's log, such as a lack of memory, and fix it before you replay the email";
 
   /** The driver sends this as {@code -infinity}. */
   private static final OffsetDateTime ANY_TIME = OffsetDateTime.MIN;
@@ -80,25 +61,12 @@ public class Claims {
     }
   }
 
-  /**
-   * A row of the claim statement.
-   *
-   * @param email null if it was not claimed
-   * @param expiries its claims in a row that have ended without a result
-   */
-  private record Inspected(
-      @Nullable ClaimedEmail email,
-      String status,
-      boolean replayed,
-      boolean secret,
-      int expiries) {}
-
   private final QueueStatements statements;
   private final Results results;
   private final ExpiredEmails expired;
   private final QueueMetrics metrics;
   private final LedgerCheckpoints checkpoints;
-  private final Duration lifetime;
+  private final ProbeLease lease;
   private final Map<String, Object> rules;
 
   /** By lane, whether a secret email is next: this instance did not claim one last. */
@@ -116,6 +84,7 @@ public class Claims {
       ExpiredEmails expired,
       QueueMetrics metrics,
       LedgerCheckpoints checkpoints,
+      ProbeLease lease,
       EmailProviders providers,
       OrderingSettings ordering,
       NotificationSettings settings) {
@@ -124,7 +93,7 @@ public class Claims {
     this.expired = expired;
     this.metrics = metrics;
     this.checkpoints = checkpoints;
-    this.lifetime = providers.claimLifetime();
+    this.lease = lease;
     this.rules =
         Map.of(
             "keyWindows",
@@ -134,7 +103,7 @@ public class Claims {
             "maxSmallBytes",
             Downloads.MAX_SMALL_BYTES,
             "maxExpiries",
-            MAX_EXPIRIES,
+            ClaimRow.MAX_EXPIRIES,
             "maxRedrives",
             settings.redrive().allowedAttempts());
   }
@@ -194,38 +163,6 @@ public class Claims {
   }
 
   /**
-   * Records in one commit that the provider is about to receive the emails. From here on a crash
-   * leaves unknown outcomes.
-   *
-   * @param earlier results that are committed with the marks
-   * @return the emails that may be sent: not those whose claim was lost or has expired, and none
-   *     while the ledger is not verified. An event id would be ambiguous, because this instance may
-   *     have claimed an email again whose expired claim it still holds.
-   */
-  public Set<ClaimedEmail> markMayBeSent(
-      List<ClaimedEmail> emails, String provider, List<Sent> earlier) {
-    Map<String, Object> parameters = new HashMap<>(checkpoints.advanceParameters());
-    parameters.put("events", emails.stream().map(ClaimedEmail::eventId).toArray(UUID[]::new));
-    parameters.put("claims", emails.stream().map(Claims::eventAndClaim).toArray(String[]::new));
-    parameters.put("provider", provider);
-    parameters.put("lifetime", lifetime.toString());
-    record Mark(String eventAndClaim, long position) {}
-    List<Mark> marks =
-        results.markSentAndQuery(
-            earlier,
-            MARK_MAY_BE_SENT,
-            parameters,
-            (row, _) -> new Mark(row.getString("claim"), row.getLong("position")));
-    marks.forEach(mark -> checkpoints.noteAdvanced(mark.position()));
-    Set<String> marked = marks.stream().map(Mark::eventAndClaim).collect(toSet());
-    return emails.stream().filter(each -> marked.contains(eventAndClaim(each))).collect(toSet());
-  }
-
-  private static String eventAndClaim(ClaimedEmail email) {
-    return email.eventId() + email.claim();
-  }
-
-  /**
    * Repeats the statement, with a wider window, while emails that must wait hide the ready ones.
    */
   private List<ClaimedEmail> claimDue(
@@ -243,21 +180,11 @@ public class Claims {
       parameters.put("limit", request.limit() - claimed.size());
       parameters.put("window", window);
       parameters.put("secretsTurn", turns.getOrDefault(request.lane(), true));
-      List<Inspected> rows =
+      List<ClaimRow> rows =
           statements.query(
               CLAIM,
               parameters,
-              (row, _) -> {
-                logIfDuplicate(row);
-                return new Inspected(
-                    row.getString("status").equals("CLAIMED")
-                        ? email(row, token, mode, request.lane(), now)
-                        : null,
-                    row.getString("status"),
-                    row.getBoolean("replayed"),
-                    row.getBoolean("secret"),
-                    row.getInt("expiries"));
-              });
+              (row, _) -> ClaimRow.read(row, token, mode.isProbe(), request.lane(), now));
       rows.stream()
           .filter(row -> row.email() != null)
           .forEach(row -> turns.put(request.lane(), !row.secret()));
@@ -309,7 +236,7 @@ public class Claims {
             provider.supportsAllMessages()));
   }
 
-  private static int nextWindow(int window, List<Inspected> rows) {
+  private static int nextWindow(int window, List<ClaimRow> rows) {
     if (rows.stream().allMatch(row -> row.status().equals("TOO_LARGE_FOR_LANE"))) {
       return WIDE_WINDOW;
     }
@@ -317,75 +244,23 @@ public class Claims {
     return Math.min(4 * Math.min(window, skipped), WIDE_WINDOW);
   }
 
-  private static ClaimedEmail email(ResultSet row, String token, Mode mode, Lane lane, long now)
-      throws SQLException {
-    Headers headers = StoredHeaders.read(row.getString("headers"));
-    var envelope =
-        new Envelope(
-            row.getObject("event_id", UUID.class),
-            row.getObject("order_id", UUID.class),
-            StoredHeaders.type(headers),
-            row.getBytes("payload"));
-    OffsetDateTime since = row.getObject("unknown_since", OffsetDateTime.class);
-    UnknownAttempts unknown =
-        since == null
-            ? null
-            : new UnknownAttempts(
-                since,
-                Duration.ofMillis(row.getLong("unknown_millis")),
-                row.getInt("unknown_attempts"),
-                row.getString("unknown_provider"),
-                row.getBoolean("key_valid"));
-    return new ClaimedEmail(
-        envelope,
-        token,
-        StoredHeaders.trace(headers),
-        row.getInt("failures"),
-        unknown,
-        mode.isProbe(),
-        row.getObject("copy_of") != null,
-        lane,
-        row.getObject("attachment_bytes", Long.class),
-        now,
-        SenderForm.valueOf(row.getString("sender_form")));
-  }
-
-  private static void logIfDuplicate(ResultSet row) throws SQLException {
-    if (Story.isEnabled() && row.getString("status").equals("DUPLICATE")) {
-      Story.log(
-          row.getString("order_id"),
-          row.getObject("event_id", UUID.class),
-          "Skipped a duplicate that was already queued");
-    }
-  }
-
-  private List<ClaimedEmail> sendable(List<Inspected> rows) {
+  private List<ClaimedEmail> sendable(List<ClaimRow> rows) {
     metrics.duplicates(rows.stream().filter(row -> row.status().equals("DUPLICATE")).count());
     List<ClaimedEmail> sendable = new ArrayList<>();
-    for (Inspected row : rows) {
+    for (ClaimRow row : rows) {
       ClaimedEmail email = row.email();
-      if (email == null) {
-        continue;
-      }
-      if (row.expiries() >= MAX_EXPIRIES) { // first, because even parsing it may be the cause
-        deadLetter(Failed.withoutCall(email, Cause.UNEXPECTED, null, SET_ASIDE));
-      } else if (row.replayed() && carriesAnotherEvent(email)) {
-        String detail = "the payload is not the event that the dead letter names";
-        deadLetter(new Failed(email, new FailedAttempt(Cause.POISON, detail, null, null, false)));
-      } else {
-        sendable.add(email);
+      if (email != null) {
+        row.failure(email).ifPresentOrElse(this::deadLetter, () -> sendable.add(email));
       }
     }
     return sendable;
   }
 
-  /** A dead letter taken from the topic may carry another event, which would then be sent twice. */
-  private static boolean carriesAnotherEvent(ClaimedEmail email) {
-    return !email.eventId().equals(StoredEvent.of(email.envelope().data()).uuid("eventId"));
-  }
-
   private void deadLetter(Failed result) {
     log.warn("Dead-lettered event {}: {}", result.email().eventId(), result.attempt().detail());
     results.deadLetter(List.of(result));
+    if (result.email().probe()) {
+      lease.onProbeSkipped();
+    }
   }
 }

@@ -3,7 +3,7 @@ package id.kabar.notification.sending;
 import static java.util.stream.Collectors.groupingBy;
 
 import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.MayBeSentMarks;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.state.SendLoopHealth;
 import id.kabar.notification.store.DatabaseErrors;
@@ -37,7 +37,7 @@ class MayBeSentWriter implements AutoCloseable {
    */
   private record Request(ClaimedEmail email, String provider, CompletableFuture<Boolean> marked) {}
 
-  private final Claims claims;
+  private final MayBeSentMarks marks;
   private final ResultWriter results;
   private final SendLoopHealth health;
   private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
@@ -46,8 +46,8 @@ class MayBeSentWriter implements AutoCloseable {
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("may-be-sent").factory());
 
-  MayBeSentWriter(Claims claims, ResultWriter results, SendLoopHealth health) {
-    this.claims = claims;
+  MayBeSentWriter(MayBeSentMarks marks, ResultWriter results, SendLoopHealth health) {
+    this.marks = marks;
     this.results = results;
     this.health = health;
   }
@@ -85,8 +85,7 @@ class MayBeSentWriter implements AutoCloseable {
   private void write(String provider, List<Request> group) {
     try {
       List<ClaimedEmail> emails = group.stream().map(Request::email).toList();
-      Set<ClaimedEmail> marked =
-          results.flushWith(sent -> claims.markMayBeSent(emails, provider, sent));
+      Set<ClaimedEmail> marked = results.flushWith(sent -> marks.mark(emails, provider, sent));
       health.marks().onSuccess();
       group.forEach(each -> each.marked().complete(marked.contains(each.email())));
     } catch (RuntimeException e) {

@@ -123,7 +123,7 @@ class OrderingIT {
     switch (result) {
       case "SENT" -> store.markSent(first);
       case "SENT_WITH_NEXT_MARK" ->
-          store.claims.markMayBeSent(
+          store.marks.mark(
               List.of(), "smtp", List.of(new Sent(first, "smtp", "message", System.nanoTime())));
       case "ERASED" -> store.results.markErased(List.of(new Erased(first)));
       case "REJECTED" -> store.deadLetter(first, Cause.REJECTED);

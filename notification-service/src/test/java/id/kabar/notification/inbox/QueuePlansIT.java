@@ -642,7 +642,7 @@ class QueuePlansIT {
         (Object) arrivals.stream().map(GivenStore::id).toArray(UUID[]::new));
     measure("claim of new emails", () -> first.addAll(store.claims.claim(upTo(BATCH))));
     assertThat(first).hasSameSizeAs(second).hasSameSizeAs(arrivals);
-    measure("markMayBeSent", () -> store.claims.markMayBeSent(first, "smtp", List.of()));
+    measure("markMayBeSent", () -> store.marks.mark(first, "smtp", List.of()));
     measure(
         "deadLetter",
         () ->

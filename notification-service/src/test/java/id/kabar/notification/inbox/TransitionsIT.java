@@ -85,7 +85,7 @@ class TransitionsIT {
     List<ClaimedEmail> current = store.claim();
 
     assertThat(
-            store.claims.markMayBeSent(
+            store.marks.mark(
                 Stream.concat(Stream.of(stale), current.stream()).toList(), "smtp", List.of()))
         .hasSize(2)
         .containsExactlyInAnyOrderElementsOf(current);
@@ -141,8 +141,7 @@ class TransitionsIT {
     store.enqueue(receipt());
     List<ClaimedEmail> next = store.claim();
 
-    assertThat(store.claims.markMayBeSent(next, "smtp", List.of(earlier)))
-        .containsExactly(next.getFirst());
+    assertThat(store.marks.mark(next, "smtp", List.of(earlier))).containsExactly(next.getFirst());
 
     assertThat(store.texts("select concat_ws(' ', state, unknown_provider) from processed_event"))
         .containsExactlyInAnyOrder("SENT", "SENDING smtp");

@@ -17,11 +17,11 @@ import id.kabar.notification.content.GivenMessage;
 import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.inbox.Erased;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.inbox.MayBeSentMarks;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
@@ -68,12 +68,12 @@ import org.springframework.dao.DataAccessResourceFailureException;
 /** When an email is sent, and when it counts as "may be sent" without idempotency keys. */
 class EmailSenderTest {
 
-  private final Claims claims = mock();
+  private final MayBeSentMarks marks = mock();
   private final ResultWriter writer = new ResultWriter(mock());
 
   @AutoClose
   private final MayBeSentWriter mayBeSent =
-      new MayBeSentWriter(claims, writer, new SendLoopHealth());
+      new MayBeSentWriter(marks, writer, new SendLoopHealth());
 
   private final EmailComposer composer = mock();
   private final Drafts drafts = new Drafts(composer, mock());
@@ -103,7 +103,7 @@ class EmailSenderTest {
   void everythingWorks() {
     when(composer.compose(any(), any(), anyBoolean()))
         .thenReturn(Optional.of(new Email("a@example.com", "b@example.com", "s", "t", "h")));
-    when(claims.markMayBeSent(any(), any(), any()))
+    when(marks.mark(any(), any(), any()))
         .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
     when(providers.claimLifetime()).thenReturn(Duration.ofHours(1));
   }
@@ -118,8 +118,8 @@ class EmailSenderTest {
 
   @Test
   void sendsNothingUnlessMayBeSentWasRecorded() {
-    reset(claims);
-    when(claims.markMayBeSent(any(), any(), any()))
+    reset(marks);
+    when(marks.mark(any(), any(), any()))
         .thenReturn(Set.of())
         .thenThrow(new DataAccessResourceFailureException("down"))
         .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
@@ -145,7 +145,7 @@ class EmailSenderTest {
         List.of(GivenEmails.message(), GivenEmails.message(), GivenEmails.message()));
 
     ArgumentCaptor<List<Sent>> earlier = ArgumentCaptor.captor();
-    verify(claims, timeout(60_000).times(3)).markMayBeSent(any(), any(), earlier.capture());
+    verify(marks, timeout(60_000).times(3)).mark(any(), any(), earlier.capture());
     assertThat(earlier.getAllValues())
         .map(sent -> sent.stream().map(Sent::messageId).toList())
         .containsExactly(List.of(), List.of("id-1"), List.of("id-2"));
@@ -288,7 +288,7 @@ class EmailSenderTest {
     when(composer.compose(any(), any(), anyBoolean()))
         .thenThrow(new IllegalStateException("broken template"));
     assertThat(((Retry) send(accepting)).attempt().outcomeUnknown()).isFalse();
-    verify(claims, never()).markMayBeSent(any(), any(), any());
+    verify(marks, never()).mark(any(), any(), any());
   }
 
   @Test

@@ -8,7 +8,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.inbox.Claims;
+import id.kabar.notification.inbox.MayBeSentMarks;
 import id.kabar.notification.provider.HandoverDenied;
 import id.kabar.notification.sending.state.SendLoopHealth;
 import java.time.Duration;
@@ -41,16 +41,16 @@ class MayBeSentWriterTest {
   private record Caller(ClaimedEmail email, Thread thread, FutureTask<?> mark) {}
 
   private final BlockingQueue<Statement> statements = new LinkedBlockingQueue<>();
-  private final Claims claims = mock();
+  private final MayBeSentMarks marks = mock();
   private final SendLoopHealth health = new SendLoopHealth();
 
   @AutoClose
   private final MayBeSentWriter writer =
-      new MayBeSentWriter(claims, new ResultWriter(mock()), health);
+      new MayBeSentWriter(marks, new ResultWriter(mock()), health);
 
   @BeforeEach
   void holdEveryStatement() {
-    when(claims.markMayBeSent(any(), any(), any()))
+    when(marks.mark(any(), any(), any()))
         .thenAnswer(
             call -> {
               var statement =

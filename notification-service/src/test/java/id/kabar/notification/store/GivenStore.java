@@ -18,8 +18,10 @@ import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.inbox.MayBeSentMarks;
 import id.kabar.notification.inbox.OrderingSettings;
 import id.kabar.notification.inbox.OutageHold;
+import id.kabar.notification.inbox.ProbeLease;
 import id.kabar.notification.inbox.Results;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
@@ -63,6 +65,7 @@ public final class GivenStore implements AutoCloseable {
   public final QueueStatements statements;
   public final Inbox inbox;
   public final Claims claims;
+  public final MayBeSentMarks marks;
   public final Results results;
   public final OutageHold outageHold;
   public final WaitingEmails waiting;
@@ -91,6 +94,7 @@ public final class GivenStore implements AutoCloseable {
             jdbc,
             providers,
             mock(EmailKinds.class),
+            mock(ProbeLease.class),
             new SimpleMeterRegistry(),
             Clock.systemUTC(),
             new TransactionTemplate(new DataSourceTransactionManager(connection)),
@@ -106,6 +110,7 @@ public final class GivenStore implements AutoCloseable {
     results = create(Results.class);
     create(ClassUtils.resolveClassName(Claims.class.getPackageName() + ".ExpiredEmails", null));
     claims = create(Claims.class);
+    marks = create(MayBeSentMarks.class);
     outageHold = create(OutageHold.class);
     waiting = create(WaitingEmails.class);
     pruning = create(Pruning.class);
@@ -215,7 +220,7 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public boolean markMayBeSent(ClaimedEmail email, String provider) {
-    return claims.markMayBeSent(List.of(email), provider, List.of()).contains(email);
+    return marks.mark(List.of(email), provider, List.of()).contains(email);
   }
 
   public void markSent(ClaimedEmail email) {

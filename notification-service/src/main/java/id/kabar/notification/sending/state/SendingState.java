@@ -3,8 +3,8 @@ package id.kabar.notification.sending.state;
 import static java.util.stream.Collectors.toSet;
 
 import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.inbox.ProbeLease;
 import id.kabar.notification.inbox.RefusalMark;
-import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.Failure;
@@ -13,7 +13,6 @@ import id.kabar.notification.sending.failure.Pauses;
 import id.kabar.notification.sending.failure.Signature;
 import id.kabar.notification.sending.failure.SuspendingReply;
 import id.kabar.notification.settings.NotificationSettings;
-import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.DatabaseErrors;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
@@ -22,14 +21,18 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 
-/** The primary provider's state, which all instances share through the table {@code provider}. */
+/**
+ * This instance's view of the {@link SharedState}, to which it reports the results of its calls.
+ */
 @Component
-public class SendingState extends ProviderState {
+public class SendingState extends ProviderState implements ProbeLease {
 
   private static final Logger log = LoggerFactory.getLogger(SendingState.class);
 
@@ -62,7 +65,7 @@ public class SendingState extends ProviderState {
   /** Reads the state from the database. */
   public synchronized SendingStatus refresh() {
     SendingStatus before = status;
-    SendingStatus now = table.read();
+    SendingStatus now = table.read().status();
     if (now.mode() != SendingMode.ACTIVE) {
       restartRamp();
     }
@@ -121,10 +124,8 @@ public class SendingState extends ProviderState {
   public void onSuccess(Call call) {
     detector.onSuccess(call);
     rampUp();
-    if (call.shopCopy() && status.refusal() != null) {
-      share(table::releaseProbe); // only a customer's email proves that the account works
-    } else if (status.outage() != null) {
-      share(() -> table.resume(call.probe() || status.forced()));
+    if (status.outage() != null) {
+      share(state -> state.afterSuccess(call));
     }
   }
 
@@ -132,17 +133,9 @@ public class SendingState extends ProviderState {
   public Failure onFailure(Call call, Diagnosis diagnosis, RefusalMark mark) {
     SendingStatus before = status;
     Failure failure = detector.onFailure(call, diagnosis, mark, isSuspendedFor(diagnosis, before));
-    Duration pause = pauses.untilTimedProbe(failure, before.outage());
-    if (suspends(failure, call, before)) {
-      share(() -> table.suspend(pause, failure));
-      return failure;
-    }
-    if (failure.affectsAll()
-        && (failure.retryAfter().isPositive() || failure.kind() == FailureKind.RATE_LIMIT)) {
-      share(() -> table.throttle(pause, failure));
-    }
-    if (call.probe()) {
-      share(endsOutage(failure, before) ? () -> table.resume(true) : table::releaseProbe);
+    if (failure.affectsAll() || call.probe()) {
+      Duration pause = pauses.untilTimedProbe(failure, before.outage());
+      share(state -> state.afterFailure(call, failure, pause));
     }
     return failure;
   }
@@ -168,41 +161,24 @@ public class SendingState extends ProviderState {
     }
   }
 
-  private static boolean suspends(Failure failure, Call call, SendingStatus before) {
-    return failure.affectsAll()
-        && switch (failure.kind()) {
-          case ACCOUNT, QUOTA -> true;
-          // A call that was already in flight must not replace the reason for a suspension.
-          case UNAVAILABLE, UNKNOWN -> call.probe() || before.reason() == null;
-          default -> false;
-        };
-  }
-
-  /** A rejected email proves that the provider is up, but nothing about the account or quota. */
-  private static boolean endsOutage(Failure failure, SendingStatus before) {
-    return before.reason() == SuspensionReason.OUTAGE
-        && failure.report().status() != null
-        && failure.cause() == Cause.REJECTED;
-  }
-
-  /** The probe ended without a response, so the next email takes its place. */
+  @Override
   public void onProbeSkipped() {
-    share(table::releaseProbe);
+    share(SharedState::probeSkipped);
   }
 
   /** The settings may have changed, so a rejected account is tried again without its pause. */
   public void retryAccount() {
     if (status.refusal() != null) {
-      share(table::endPause);
+      share(SharedState::retryAccount);
     }
   }
 
   /** Never fails: the result of the call must be recorded regardless. */
-  private void share(Runnable update) {
+  private void share(UnaryOperator<SharedState> transition) {
     try {
-      update.run();
+      table.update(transition);
       refresh();
-    } catch (DataAccessException e) {
+    } catch (DataAccessException | TransactionException e) {
       log.warn("Failed to store the sending state: {}", DatabaseErrors.describe(e));
     }
   }

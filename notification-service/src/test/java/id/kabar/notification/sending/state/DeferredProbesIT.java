@@ -1,15 +1,19 @@
 package id.kabar.notification.sending.state;
 
 import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
+import static id.kabar.notification.sending.state.GivenSteps.PROBE;
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static id.kabar.notification.store.GivenStore.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doAnswer;
 
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.inbox.ProbeLease;
 import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
@@ -26,6 +30,7 @@ import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -35,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Which failed emails probe before the pause of a suspension has ended. */
 @Tag("slow")
@@ -52,7 +58,8 @@ class DeferredProbesIT {
   @AutoClose private final GivenStore store = new GivenStore(DATABASE);
 
   private final FailedCalls calls = store.create(FailedCalls.class);
-  private final ProviderTable table = new ProviderTable(store.jdbc);
+  private final ProviderTable table =
+      new ProviderTable(store.jdbc, store.component(TransactionTemplate.class));
   private final SendingState sending =
       new SendingState(
           table, calls, CircuitBreakerRegistry.ofDefaults(), GivenSettings.notification());
@@ -61,7 +68,7 @@ class DeferredProbesIT {
   @BeforeEach
   void resumeWithAnEmptyQueue() {
     store.empty();
-    table.resume(true);
+    table.update(state -> state.afterSuccess(PROBE));
     store.run("update ledger_checkpoint set server = null");
   }
 
@@ -124,6 +131,26 @@ class DeferredProbesIT {
     assertThat(pauseEnd()).isEqualTo(pauseEnd);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "update inbox set expired_claims = 4; update processed_event set state = 'SENDING', owner = 'x', claim_expires_at = now() - interval '1 s'",
+        "update inbox set reported = true, payload = convert_to('{}', 'UTF8')"
+      })
+  void probeThatBecomesADeadLetterAtItsClaimLetsTheNextEmailProbe(String unsendable) {
+    doAnswer(delegatesTo(sending)).when(store.component(ProbeLease.class)).onProbeSkipped();
+    store.enqueue(receipt());
+    store.results.retryLater(List.of(Retry.notTried(store.claim().getFirst(), Duration.ZERO)));
+    store.run(unsendable);
+    store.run("update provider set shut_until = now(), outage_since = now()");
+
+    assertThat(store.claims.claimProbe(upTo(1))).isEmpty();
+
+    assertThat(store.texts("select state from dead_letter")).containsExactly("OPEN");
+    store.enqueue(receipt());
+    assertThat(store.claims.claimProbe(upTo(1))).hasSize(1);
+  }
+
   @Test
   void deferralDoesNotBringBackAPauseThatHasEnded() {
     suspendForSpam();
@@ -165,7 +192,7 @@ class DeferredProbesIT {
   @Test
   void sharedDeferralSpendsNoAttemptAndWaitsForATimedProbe() {
     failThreeNewEmails("451 4.7.1 Try again later");
-    table.resume(true);
+    table.update(state -> state.afterSuccess(PROBE));
     sending.refresh();
     store.claim().forEach(each -> fail(each, "451 4.7.1 Try again later"));
 
@@ -230,7 +257,8 @@ class DeferredProbesIT {
   /** Every pause ends that is shorter than a deferral's. */
   private ClaimedEmail timedProbe() {
     store.run("update inbox set due_at = due_at - interval '5 s'");
-    table.endPause();
+    store.run(
+        "update provider set shut_until = now(), forced_retry_at = null where shut_until is not null");
     return store.claims.claimProbe(upTo(1)).getFirst();
   }
 

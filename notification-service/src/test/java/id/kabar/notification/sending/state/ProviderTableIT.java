@@ -1,11 +1,14 @@
 package id.kabar.notification.sending.state;
 
 import static id.kabar.notification.sending.failure.GivenFailures.failure;
+import static id.kabar.notification.sending.state.GivenSteps.ORDINARY;
+import static id.kabar.notification.sending.state.GivenSteps.PROBE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.provider.FailureKind;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
+import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.Scope;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.GivenStore;
@@ -13,6 +16,8 @@ import id.kabar.testservers.Database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,8 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.transaction.support.TransactionOperations;
 
 /** The row that all instances share. */
 @Tag("slow")
@@ -40,7 +47,7 @@ class ProviderTableIT {
     connection = DATABASE.connect();
     connection.setAutoCommit(false);
     jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
-    table = new ProviderTable(jdbc);
+    table = new ProviderTable(jdbc, TransactionOperations.withoutTransaction());
   }
 
   @Test
@@ -49,6 +56,35 @@ class ProviderTableIT {
 
     assertThat(jdbc.sql("show idle_in_transaction_session_timeout").query(String.class).single())
         .isEqualTo("5s");
+  }
+
+  @Test
+  void frozenInstanceHoldsTheLockOfATransitionForSecondsOnly() {
+    table.update(SharedState::probeSkipped);
+
+    assertThat(jdbc.sql("show idle_in_transaction_session_timeout").query(String.class).single())
+        .isEqualTo("5s");
+  }
+
+  /** The ends lie around both limits of {@code pause_is_running}. */
+  @ParameterizedTest
+  @EnumSource(ManualControl.class)
+  void claimsArePermittedAsTheModeSays(ManualControl manual) {
+    List<Integer> ends = Arrays.asList(null, -1, 0, 360, 361);
+    for (Integer probe : ends) {
+      for (Integer throttle : ends) {
+        jdbc.sql(
+                "update provider set manual = ?, shut_until = now() + ?::int * interval '1 s', throttled_until = now() + ?::int * interval '1 s'")
+            .params(manual.name(), probe, throttle)
+            .update();
+        String permitted =
+            "select case when active then 'ACTIVE' when probe then 'PROBING' else 'SUSPENDED' end from provider_permission";
+
+        assertThat(table.read().status().mode())
+            .as("next probe in %s s, throttled for %s s", probe, throttle)
+            .hasToString(jdbc.sql(permitted).query(String.class).single());
+      }
+    }
   }
 
   @ParameterizedTest
@@ -75,7 +111,7 @@ class ProviderTableIT {
     assertThat(Stream.generate(() -> untriedWaitAfter(denied)).limit(100)).containsOnly("00:00:00");
     assertThat(untriedWaitAfter(denied)).isEqualTo("00:00:01");
 
-    table.resume(true);
+    table.update(state -> state.afterSuccess(PROBE));
 
     assertThat(untriedWaitAfter(denied)).isEqualTo("00:00:00");
   }
@@ -90,7 +126,8 @@ class ProviderTableIT {
   }
 
   private String untriedWaitAfter(FailureReport report) {
-    table.suspend(Duration.ofMinutes(1), failure(report, FailureKind.ACCOUNT, Scope.ALL_EMAILS));
+    Failure failure = failure(report, FailureKind.ACCOUNT, Scope.ALL_EMAILS);
+    table.update(state -> state.afterFailure(ORDINARY, failure, Duration.ofMinutes(1)));
     return jdbc.sql("select coalesce((untried_probe_at - now())::text, 'never') from provider")
         .query(String.class)
         .single();

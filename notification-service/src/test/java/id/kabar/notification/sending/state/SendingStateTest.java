@@ -1,13 +1,18 @@
 package id.kabar.notification.sending.state;
 
 import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
+import static id.kabar.notification.sending.state.GivenSteps.ACTIVE;
+import static id.kabar.notification.sending.state.GivenSteps.BAD_EMAIL;
+import static id.kabar.notification.sending.state.GivenSteps.ORDINARY;
+import static id.kabar.notification.sending.state.GivenSteps.START;
+import static id.kabar.notification.sending.state.GivenSteps.later;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyBoolean;
-import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -22,9 +27,12 @@ import id.kabar.notification.settings.GivenSettings;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,18 +40,48 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.QueryTimeoutException;
+import org.springframework.transaction.CannotCreateTransactionException;
 
 class SendingStateTest {
 
   private final ProviderTable table = mock();
   private final FailedCalls failedCalls = mock();
+  private SharedState stored = ACTIVE;
+
+  @BeforeEach
+  void tableHoldsOneState() {
+    when(table.read()).thenAnswer(_ -> stored);
+    doAnswer(call -> stored = call.<UnaryOperator<SharedState>>getArgument(0).apply(stored))
+        .when(table)
+        .update(any());
+  }
+
+  @Test
+  void successAndRejectionOfOneEmailTakeNoLock() {
+    var sending =
+        new SendingState(
+            table, failedCalls, CircuitBreakerRegistry.ofDefaults(), GivenSettings.notification());
+
+    sending.onSuccess(ORDINARY);
+    sending.onFailure(ORDINARY, BAD_EMAIL.diagnosis(), RefusalMark.NONE);
+
+    verify(table, never()).update(any());
+  }
+
+  @Test
+  void resultOfAProbeSurvivesAnUnavailableDatabase() {
+    SendingState sending = suspended("60s", SuspensionReason.OUTAGE, false);
+    doThrow(new CannotCreateTransactionException("no connection")).when(table).update(any());
+
+    assertThatNoException().isThrownBy(() -> sending.onSuccess(probe()));
+  }
 
   @Test
   void rampsUpByOneCallPerAcceptedEmailAfterAnOutage() {
     SendingState sending = suspended("60s", SuspensionReason.OUTAGE, false);
     Route route = new Route(GivenEmails.provider("http", (_, _) -> "id"), sending, 4);
     assertThat(route.claimLimit(0)).isZero();
-    when(table.read()).thenReturn(SendingStatus.ACTIVE);
+    stored = ACTIVE;
     sending.refresh();
 
     List<Integer> limits = new ArrayList<>();
@@ -74,7 +112,6 @@ class SendingStateTest {
 
   @Test
   void retryAfterOfAnEmailThatFailsWhileOthersSucceedPausesAllEmailsOnce() {
-    when(table.read()).thenReturn(SendingStatus.ACTIVE);
     var sending =
         new SendingState(
             table, failedCalls, CircuitBreakerRegistry.ofDefaults(), GivenSettings.notification());
@@ -84,10 +121,11 @@ class SendingStateTest {
     for (int attempt = 0; attempt < 3; attempt++) {
       sending.onFailure(
           Call.start(failing, "a@example.com", false, false), diagnosis(report), RefusalMark.NONE);
+      stored = later(stored, Duration.ofMinutes(6));
       sending.onSuccess(Call.start(UUID.randomUUID(), "b@example.com", false, false));
     }
 
-    verify(table, times(1)).throttle(any(), any());
+    assertThat(stored.throttledUntil()).isEqualTo(START.plus(Duration.ofMinutes(5)));
   }
 
   @Test
@@ -96,8 +134,8 @@ class SendingStateTest {
 
     sending.onSuccess(Call.start(UUID.randomUUID(), "shop@example.com", true, true));
 
-    verify(table).releaseProbe();
-    verify(table, never()).resume(anyBoolean());
+    assertThat(stored.suspension().nextProbeAt()).as("the next probe").isEqualTo(START);
+    assertThat(sending.status().reason()).isEqualTo(SuspensionReason.REFUSED);
   }
 
   @ParameterizedTest
@@ -142,7 +180,7 @@ class SendingStateTest {
 
     sending.onFailure(probe(), diagnosis(report), new RefusalMark.Repeated(failingFor));
 
-    verify(table).suspend(eq(pause), any());
+    assertThat(stored.suspension().nextProbeAt()).isEqualTo(START.plus(pause));
   }
 
   @Test
@@ -152,7 +190,7 @@ class SendingStateTest {
     suspended("60s", SuspensionReason.REFUSED, false, spam.masked(), Duration.ofHours(8))
         .onFailure(probe(), diagnosis(spam), new RefusalMark.First());
 
-    verify(table).suspend(eq(Duration.ofMinutes(1)), any());
+    assertThat(stored.suspension().nextProbeAt()).isEqualTo(START.plusSeconds(60));
   }
 
   @ParameterizedTest
@@ -196,20 +234,17 @@ class SendingStateTest {
 
   private SendingState suspended(
       String hold, SuspensionReason reason, boolean quota, String refusal, Duration failingFor) {
-    when(table.read())
-        .thenReturn(
-            new SendingStatus(
-                SendingMode.SUSPENDED,
-                reason,
-                null,
-                refusal,
-                quota,
-                null,
-                failingFor,
-                ManualControl.AUTOMATIC,
-                null,
-                null,
-                Duration.ZERO));
+    Instant end = START.plusSeconds(15);
+    ManualControl control =
+        reason == SuspensionReason.MANUAL ? ManualControl.PAUSED : ManualControl.AUTOMATIC;
+    boolean rateLimit = reason == SuspensionReason.THROTTLED && !quota;
+    stored =
+        new SharedState(
+            START,
+            new SharedState.Manual(control, START, null, null),
+            new SharedState.Outage(START.minus(failingFor), null),
+            rateLimit ? null : new SharedState.Suspension(end, null, null, refusal, quota, 0),
+            rateLimit ? end : null);
     var sending =
         new SendingState(
             table,
