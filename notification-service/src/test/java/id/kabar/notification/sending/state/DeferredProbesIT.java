@@ -10,9 +10,11 @@ import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.doAnswer;
 
 import id.kabar.notification.event.NewEmail;
+import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.inbox.ProbeLease;
 import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.inbox.Result;
@@ -33,6 +35,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,8 +146,10 @@ class DeferredProbesIT {
     store.results.retryLater(List.of(Retry.notTried(store.claim().getFirst(), Duration.ZERO)));
     store.run(unsendable);
     store.run("update provider set shut_until = now(), outage_since = now()");
+    // A lease of the usual hour would count as a clock that was set back.
+    var withLease = new ClaimRequest(Lane.SMALL, 1, Duration.ofMinutes(5), null, Map.of());
 
-    assertThat(store.claims.claimProbe(upTo(1))).isEmpty();
+    assertThat(store.claims.claimProbe(withLease)).isEmpty();
 
     assertThat(store.texts("select state from dead_letter")).containsExactly("OPEN");
     store.enqueue(receipt());
