@@ -265,6 +265,28 @@ class OrderTest {
     assertThat(pay(order(BODY)).eventId()).hasToString("9c60601d-7eed-8689-9094-ce1c16778596");
   }
 
+  /** The expected values were computed with SHA-256 outside of Kabar. */
+  @Test
+  void otherEventIdsAreTheSameInEveryVersion() {
+    Order paid = order(BODY);
+    pay(paid);
+    Order paidLater = order(BODY);
+
+    assertThat(paid.refund(REFUND, CLOCK).eventId())
+        .hasToString("cccf20e6-2027-89f7-add6-4c479561c3d4");
+    assertThat(paid.ship(SHIPMENT, CLOCK).eventId())
+        .hasToString("c1dffae4-921c-88ee-8d8d-d31de539a1dd");
+    assertThat(paid.addTracking(SHIPMENT, CLOCK).eventId())
+        .hasToString("97bf0714-424f-8e0b-a505-ef10f8021be3");
+    assertThat(paid.cancelPaid(Cancellation.NOW, false, CLOCK).orElseThrow().eventId())
+        .hasToString("675f079b-b2a8-8f87-9003-e278a8e2cd56");
+    assertThat(confirm(paidLater).eventId()).hasToString("effdeab3-0647-8ad5-a562-38a6d765a2d8");
+    assertThat(paidLater.ship(SHIPMENT, CLOCK).eventId())
+        .hasToString("5fcda371-d267-85be-8cf1-506a8aed6057");
+    assertThat(paidLater.cancel(Cancellation.NOW, false, NAMESPACE, CLOCK).orElseThrow().eventId())
+        .hasToString("1667cb56-1398-8042-b027-a56e9908ee09");
+  }
+
   @Test
   void anotherInstallationNumberOrCustomerGetsAnotherPaymentId() {
     assertThat(
