@@ -98,7 +98,9 @@ class EmailRequest implements Persistable<UUID> {
     this.kind = request.kindName();
     this.key = request.key();
     String mailbox =
-        request.to() == null ? requireNonNull(order).firstMailbox() : request.to().mailbox();
+        request.to() == null
+            ? requireNonNull(order).addresses().firstMailbox()
+            : request.to().mailbox();
     takeIds(idsOf(request, mailbox, namespace));
     this.recipient = request.to() == null ? null : request.to().value();
     this.locale = request.language();
@@ -150,8 +152,8 @@ class EmailRequest implements Persistable<UUID> {
     } else if (order != null
         && request.to() == null
         && recovery.followedLostErasure(
-            eventId, order.id(), new EmailAddress(order.firstMailbox()))) {
-      takeIds(idsOf(request, order.erasedFirstAddress(namespace).stored(), namespace));
+            eventId, order.id(), new EmailAddress(order.addresses().firstMailbox()))) {
+      takeIds(idsOf(request, order.addresses().erasedFirst(namespace).stored(), namespace));
     }
   }
 
@@ -212,7 +214,7 @@ class EmailRequest implements Persistable<UUID> {
     sequence = position.sequence();
     previousEventId = position.previousEventId();
     previousEventAt = position.previousEventAt();
-    if (recipient != null && order.hasHad(new EmailAddress(recipient))) {
+    if (recipient != null && order.addresses().contains(new EmailAddress(recipient))) {
       recipient = null;
     }
     if (order.isErased()) {
@@ -249,11 +251,11 @@ class EmailRequest implements Persistable<UUID> {
 
   private boolean goesTo(@Nullable EmailAddress requested, @Nullable Order order) {
     if (recipient == null) {
-      return requested == null || requireNonNull(order).hasHad(requested);
+      return requested == null || requireNonNull(order).addresses().contains(requested);
     }
     var recorded = new EmailAddress(recipient);
     return requested == null
-        ? requireNonNull(order).hasHad(recorded)
+        ? requireNonNull(order).addresses().contains(recorded)
         : requested.isSameMailbox(recorded);
   }
 
@@ -311,7 +313,9 @@ class EmailRequest implements Persistable<UUID> {
     if (isErased(order)) {
       return null;
     }
-    return goesToCustomer() ? requireNonNull(order).expiryOfEventAt(createdAt) : dataExpiredAt;
+    return goesToCustomer()
+        ? requireNonNull(order).pastEvents().expiryOfEventAt(createdAt)
+        : dataExpiredAt;
   }
 
   EmailRequested toEvent(@Nullable Order order) {
@@ -322,7 +326,7 @@ class EmailRequest implements Persistable<UUID> {
     if (order == null) {
       addressee = new Addressee.Standalone(to, locale, brand, expiredAt);
     } else {
-      OrderSnapshot whole = order.snapshot(orderPaid, createdAt);
+      OrderSnapshot whole = order.pastEvents().snapshot(orderPaid, createdAt);
       OrderSnapshot snapshot = isErased(order) ? whole.withoutPersonalFields() : whole;
       addressee =
           snapshot.addressedTo(

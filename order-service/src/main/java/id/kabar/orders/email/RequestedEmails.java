@@ -160,7 +160,7 @@ class RequestedEmails {
             : request.content(
                 settings.showPrivateSubjects(),
                 address ->
-                    (order != null && order.hasErased(address))
+                    (order != null && order.addresses().hasErased(address))
                         || email.wasReaddressedFrom(address, request, namespace)));
     return AcceptedEmail.of(email, order, warnings);
   }

@@ -10,7 +10,6 @@ import id.kabar.orders.event.EventIds;
 import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderConfirmed;
-import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.OrderShipped;
@@ -56,8 +55,8 @@ import org.springframework.data.domain.Persistable;
  * transition checks its rules before it changes anything, and throws an {@link OrderRejection}. The
  * caller holds the row lock.
  *
- * <p>The payment or cancellation of an ordinary order is stored in this row, unless a requested
- * email precedes it. Every other event is a {@link FollowUp}, or has an {@link OrderEventSource}.
+ * <p>{@link OrderChanges} compares its revisions, {@link AddressHistory} recognizes its addresses,
+ * {@link OrderIdentity} derives its event ids, and {@link PastEvents} rebuilds what it published.
  */
 @Entity(name = "ShopOrder")
 @Table(name = "orders")
@@ -371,44 +370,17 @@ public class Order implements Persistable<UUID> {
   }
 
   public void addFormerAddress(EmailAddress address) {
-    if (!hasHad(address)) {
+    if (!addresses().contains(address)) {
       recipient = recipient.withFormer(address, identity().salt());
     }
-  }
-
-  /** Whether this is the digest of an address that the order has or had. */
-  public boolean hasHad(ErasedAddress digest) {
-    return recipient.matches(digest, identity().salt());
-  }
-
-  /** Whether this is the digest of an address that the order had, and no longer has. */
-  public boolean hasReplaced(ErasedAddress digest) {
-    return hasHad(digest)
-        && !ErasedAddress.matches(digest.stored(), recipient.current(), identity().salt());
   }
 
   public void restoreFirstAddress(ErasedAddress first) {
     recipient = new Recipient(recipient.customerEmail(), List.of(first.stored()), null);
   }
 
-  /** What an erasure leaves of the first address. */
-  public ErasedAddress erasedFirstAddress(UUID namespace) {
-    return identity().erase(recipient.original(), namespace);
-  }
-
-  /** The mailbox before any correction, or what has replaced it in an erasure. */
-  public String firstMailbox() {
-    return recipient.original().mailbox();
-  }
-
-  /** Whether this is a former mailbox that was erased alone. */
-  public boolean hasErased(EmailAddress address) {
-    return recipient.hasOnlyDigestOf(address, identity().salt());
-  }
-
-  /** Whether this is or was the order's mailbox. True for every address once it is erased. */
-  public boolean hasHad(EmailAddress address) {
-    return recipient.matches(address, identity().salt());
+  public AddressHistory addresses() {
+    return new AddressHistory(recipient, identity());
   }
 
   /**
@@ -448,7 +420,7 @@ public class Order implements Persistable<UUID> {
   }
 
   private List<Difference> compareCustomer(@Nullable EmailAddress address) {
-    return address == null || hasHad(address)
+    return address == null || addresses().contains(address)
         ? List.of()
         : List.of(new Difference("customerEmail", "differs from the order's"));
   }
@@ -507,36 +479,17 @@ public class Order implements Persistable<UUID> {
     EventPosition position =
         hasOrdinaryPayment()
             ? events.nextAfterPayment(paymentEventId, paymentRecordedAt())
-            : events.next(paymentEventIdAt(now));
+            : events.next(pastEvents().paymentEventIdAt(now));
     events = events.withFollowUp(eventId, now);
     return position;
   }
 
-  private boolean hasOrdinaryPayment() {
+  boolean hasOrdinaryPayment() {
     return hasReceipt() && !isPaidLater();
   }
 
-  /**
-   * The event that this row stores, unless a follow-up has its id. A payment whose id was not
-   * stored takes the given one.
-   */
-  public Optional<OrderEvent> ownEvent(UUID defaultPaymentId) {
-    if (hasOrdinaryPayment()) {
-      UUID eventId = requireNonNullElse(paymentEventId, defaultPaymentId);
-      Instant recordedAt = requireNonNull(paymentRecordedAt());
-      return Optional.of(
-          new OrderPaid(eventId, snapshot(true, recordedAt), recordedAt, EventPosition.FIRST));
-    }
-    UUID lastEventId = events.lastEventId();
-    return status == OrderStatus.CANCELLED && !isPaidLater() && lastEventId != null
-        ? Optional.of(
-            new OrderCancelled(
-                lastEventId,
-                snapshot(false, requireNonNull(events.lastEventAt())),
-                requireNonNull(events.lastEventAt()),
-                EventPosition.FIRST,
-                changes().cancellation().map(OrderChange::reportedAt).orElse(null)))
-        : Optional.empty();
+  public PastEvents pastEvents() {
+    return new PastEvents(this, events, paymentRecordedAt(), dataExpiredAt);
   }
 
   /**
@@ -550,30 +503,7 @@ public class Order implements Persistable<UUID> {
     return snapshot(true);
   }
 
-  /** The order for an event of that time: without a payment that was recorded after it. */
-  public OrderSnapshot snapshotAt(Instant time) {
-    return snapshot(wasPaidAt(time), time);
-  }
-
-  /** The order for a stored event of that time, after its payment or before it. */
-  public OrderSnapshot snapshot(boolean withPayment, Instant time) {
-    Instant expiredAt = expiryOfEventAt(time);
-    return expiredAt == null ? snapshot(withPayment) : snapshot(withPayment).expired(expiredAt);
-  }
-
-  /**
-   * When the data of an event of that time expired; null if it has not. An event that expired is at
-   * least a day older than the expiry, so half a day separates it from those after a correction,
-   * even if clocks differ.
-   */
-  public @Nullable Instant expiryOfEventAt(Instant time) {
-    return dataExpiredAt != null
-            && (isExpired() || time.isBefore(dataExpiredAt.minus(Duration.ofHours(12))))
-        ? dataExpiredAt
-        : null;
-  }
-
-  private OrderSnapshot snapshot(boolean withPayment) {
+  OrderSnapshot snapshot(boolean withPayment) {
     return new OrderSnapshot(
         id,
         customerEmail().forMailServers(),
@@ -586,19 +516,6 @@ public class Order implements Persistable<UUID> {
         brand,
         receipt(),
         isExpired() ? dataExpiredAt : null);
-  }
-
-  public @Nullable UUID paymentEventIdAt(Instant time) {
-    return hasReceipt() && wasPaidAt(time) ? paymentEventId : null;
-  }
-
-  /**
-   * The refunds and parcels of an ordinary order follow its payment, even if the clocks of two
-   * instances differ.
-   */
-  private boolean wasPaidAt(Instant time) {
-    Instant recorded = paymentRecordedAt();
-    return recorded != null && (!isPaidLater() || !time.isBefore(recorded));
   }
 
   private @Nullable Instant paymentRecordedAt() {

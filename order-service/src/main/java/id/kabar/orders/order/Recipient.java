@@ -34,23 +34,6 @@ record Recipient(
     return expiredEmails != null;
   }
 
-  /** An erased order matches every address, so that a repeated request stays harmless. */
-  boolean matches(EmailAddress address, String salt) {
-    return isErased() || all().anyMatch(each -> ErasedAddress.matches(each.value(), address, salt));
-  }
-
-  boolean matches(ErasedAddress digest, String salt) {
-    return all()
-        .anyMatch(
-            each ->
-                digest.replacesSameAs(each.value())
-                    || ErasedAddress.matches(digest.stored(), each, salt));
-  }
-
-  boolean hasOnlyDigestOf(EmailAddress address, String salt) {
-    return !isErased() && matches(address, salt) && all().noneMatch(address::isSameMailbox);
-  }
-
   Recipient correctedTo(EmailAddress address) {
     return new Recipient(address.value(), all().map(EmailAddress::value).distinct().toList(), null);
   }
@@ -68,7 +51,7 @@ record Recipient(
         Stream.concat(expiredEmails.stream(), Stream.of(digest.stored())).toList());
   }
 
-  private Stream<EmailAddress> all() {
+  Stream<EmailAddress> all() {
     Stream<String> former = Stream.ofNullable(formerEmails).flatMap(List::stream);
     return (expiredEmails == null
             ? Stream.concat(former, Stream.of(customerEmail))

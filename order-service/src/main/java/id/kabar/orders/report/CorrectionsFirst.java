@@ -116,7 +116,7 @@ record CorrectionsFirst(
   void placeAsBefore(Object request, RowOrigin own, ErasedAddress first) {
     if (request instanceof PlaceOrder order && !first.eventIds().isEmpty()) {
       Order placed = payments.placeIfAbsent(order.toNewOrder(), own, first).value();
-      if (placed.hasReplaced(first)) {
+      if (placed.addresses().hasReplaced(first)) {
         placed.addFormerAddress(order.customerEmail());
       }
     }

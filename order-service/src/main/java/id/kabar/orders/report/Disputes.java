@@ -55,7 +55,7 @@ public class Disputes {
     return Stream.concat(
             rejected.disputesOf(number).stream(),
             waiting.stream().map(it -> Optional.of(ErasedAddress.of(it, number, List.of()))))
-        .filter(address -> address.filter(it -> lock(number).hasHad(it)).isEmpty())
+        .filter(address -> address.filter(it -> lock(number).addresses().contains(it)).isEmpty())
         .toList();
   }
 

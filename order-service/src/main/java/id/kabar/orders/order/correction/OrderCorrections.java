@@ -80,13 +80,13 @@ public class OrderCorrections {
     Order order = orders.lock(new OrderSelector(null, number, null));
     EmailAddress address = correction.address();
     boolean applied = corrections.wasApplied(order.id(), row.key().stored());
-    if (applied && order.hasHad(address)) { // a repeat
+    if (applied && order.addresses().contains(address)) { // a repeat
       early.forget(row.key());
       return new Recorded<>(order, false);
     }
     boolean outranked = corrections.isOutranked(number, row.key().stored());
     var rank = new CorrectionRank(row, applied, outranked);
-    if (rank.wins() || !order.hasHad(address) || order.isErased()) {
+    if (rank.wins() || !order.addresses().contains(address) || order.isErased()) {
       precondition.run();
     }
     early.forget(row.key());
@@ -136,7 +136,7 @@ public class OrderCorrections {
     String number = requireNonNull(order.orderNumber());
     early
         .of(number)
-        .filter(it -> it.inTime() || order.hasHad(new EmailAddress(it.address())))
+        .filter(it -> it.inTime() || order.addresses().contains(new EmailAddress(it.address())))
         .ifPresent(
             it -> {
               apply(

@@ -36,12 +36,12 @@ class Milestone extends FollowUp {
 
   @Override
   OrderEvent toEvent(Order order) {
-    OrderSnapshot unpaid = order.snapshot(false, createdAt);
+    OrderSnapshot unpaid = order.pastEvents().snapshot(false, createdAt);
     EventPosition position = position(null); // no milestone follows a payment
     return switch (reference) {
       case "OrderConfirmed" -> new OrderConfirmed(eventId, unpaid, createdAt, position, reportedAt);
       case "OrderPaid" ->
-          new OrderPaid(eventId, order.snapshot(true, createdAt), createdAt, position);
+          new OrderPaid(eventId, order.pastEvents().snapshot(true, createdAt), createdAt, position);
       case "OrderCancelled" -> new OrderCancelled(eventId, unpaid, createdAt, position, reportedAt);
       default ->
           throw new IllegalStateException(

@@ -186,6 +186,7 @@ public class OrderEvents {
   private Optional<OrderEvent> ownEvent(
       Order order, UUID defaultPaymentId, List<Event> milestones) {
     return order
+        .pastEvents()
         .ownEvent(defaultPaymentId)
         .filter(own -> milestones.stream().noneMatch(it -> it.eventId().equals(own.eventId())))
         .filter(own -> own instanceof OrderPaid || withDetails(order, own.eventId()).isEmpty());

@@ -27,7 +27,7 @@ class PaidCancellation extends FollowUp {
   PaidOrderCancelled toEvent(Order order) {
     return new PaidOrderCancelled(
         eventId,
-        order.snapshot(true, createdAt),
+        order.pastEvents().snapshot(true, createdAt),
         createdAt,
         positionIn(order),
         cancelledAt,

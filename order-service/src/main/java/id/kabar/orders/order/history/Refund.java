@@ -50,7 +50,7 @@ class Refund extends FollowUp {
   OrderRefunded toEvent(Order order) {
     return new OrderRefunded(
         eventId,
-        order.snapshotAt(createdAt),
+        order.pastEvents().snapshotAt(createdAt),
         createdAt,
         positionIn(order),
         reference,

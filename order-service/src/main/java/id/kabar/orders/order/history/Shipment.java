@@ -47,6 +47,6 @@ class Shipment extends ParcelReport {
   @Override
   OrderShipped toEvent(Order order) {
     return new OrderShipped(
-        eventId, order.snapshotAt(createdAt), createdAt, positionIn(order), parcel());
+        eventId, order.pastEvents().snapshotAt(createdAt), createdAt, positionIn(order), parcel());
   }
 }

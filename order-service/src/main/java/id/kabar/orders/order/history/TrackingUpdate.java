@@ -19,6 +19,6 @@ class TrackingUpdate extends ParcelReport {
   @Override
   OrderTrackingAdded toEvent(Order order) {
     return new OrderTrackingAdded(
-        eventId, order.snapshotAt(createdAt), createdAt, positionIn(order), parcel());
+        eventId, order.pastEvents().snapshotAt(createdAt), createdAt, positionIn(order), parcel());
   }
 }

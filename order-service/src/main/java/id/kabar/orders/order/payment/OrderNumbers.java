@@ -62,7 +62,7 @@ class OrderNumbers {
         number != null
             && preceded
             && recovery.wasErased(
-                number, customer, reported.erasedFirstAddress(events.namespace()));
+                number, customer, reported.addresses().erasedFirst(events.namespace()));
     Order order = erased ? new Order(reported.id(), request.erased(), clock) : reported;
     events.requirePublishable(order);
     if (origin instanceof RowOrigin row) {
@@ -76,7 +76,7 @@ class OrderNumbers {
       if (first == null
           && !customer.isSameMailbox(order.customerEmail())
           && recovery.wasErasedAsFormer(customer)) {
-        order.restoreFirstAddress(order.erasedFirstAddress(events.namespace()));
+        order.restoreFirstAddress(order.addresses().erasedFirst(events.namespace()));
       }
     }
     return new Recorded<>(order, true);

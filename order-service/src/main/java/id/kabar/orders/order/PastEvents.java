@@ -1,0 +1,102 @@
+package id.kabar.orders.order;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import id.kabar.orders.event.EventPosition;
+import id.kabar.orders.event.OrderCancelled;
+import id.kabar.orders.event.OrderEvent;
+import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.event.OrderSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives from an order's current row what its earlier events contained, so that they can be
+ * rebuilt. An instance is valid until the order's next transition.
+ *
+ * <p>The payment or cancellation of an ordinary order is stored in that row, unless a requested
+ * email precedes it. Every other event is a {@code FollowUp}, or has an {@code OrderEventSource}.
+ */
+public final class PastEvents {
+
+  private final Order order;
+  private final EventChain chain;
+  private final @Nullable Instant paymentRecordedAt;
+  private final @Nullable Instant dataExpiredAt;
+
+  PastEvents(
+      Order order,
+      EventChain chain,
+      @Nullable Instant paymentRecordedAt,
+      @Nullable Instant dataExpiredAt) {
+    this.order = order;
+    this.chain = chain;
+    this.paymentRecordedAt = paymentRecordedAt;
+    this.dataExpiredAt = dataExpiredAt;
+  }
+
+  /**
+   * The event that the order's row stores, unless a follow-up has its id. A payment whose id was
+   * not stored takes the given one.
+   */
+  public Optional<OrderEvent> ownEvent(UUID defaultPaymentId) {
+    if (order.hasOrdinaryPayment()) {
+      UUID eventId = requireNonNullElse(order.paymentEventId(), defaultPaymentId);
+      Instant recordedAt = requireNonNull(paymentRecordedAt);
+      return Optional.of(
+          new OrderPaid(eventId, snapshot(true, recordedAt), recordedAt, EventPosition.FIRST));
+    }
+    UUID lastEventId = chain.lastEventId();
+    if (order.status() != OrderStatus.CANCELLED || order.isPaidLater() || lastEventId == null) {
+      return Optional.empty();
+    }
+    Instant recordedAt = requireNonNull(chain.lastEventAt());
+    return Optional.of(
+        new OrderCancelled(
+            lastEventId,
+            snapshot(false, recordedAt),
+            recordedAt,
+            EventPosition.FIRST,
+            order.changes().cancellation().map(OrderChange::reportedAt).orElse(null)));
+  }
+
+  /** The order for an event of that time: without a payment that was recorded after it. */
+  public OrderSnapshot snapshotAt(Instant time) {
+    return snapshot(wasPaidAt(time), time);
+  }
+
+  /** The order for a stored event of that time, after its payment or before it. */
+  public OrderSnapshot snapshot(boolean withPayment, Instant time) {
+    OrderSnapshot current = order.snapshot(withPayment);
+    Instant expiredAt = expiryOfEventAt(time);
+    return expiredAt == null ? current : current.expired(expiredAt);
+  }
+
+  /**
+   * When the data of an event of that time expired; null if it has not. An event that expired is at
+   * least a day older than the expiry, so half a day separates it from those after a correction,
+   * even if clocks differ.
+   */
+  public @Nullable Instant expiryOfEventAt(Instant time) {
+    return dataExpiredAt != null
+            && (order.isExpired() || time.isBefore(dataExpiredAt.minus(Duration.ofHours(12))))
+        ? dataExpiredAt
+        : null;
+  }
+
+  public @Nullable UUID paymentEventIdAt(Instant time) {
+    return order.hasReceipt() && wasPaidAt(time) ? order.paymentEventId() : null;
+  }
+
+  /**
+   * The refunds and parcels of an ordinary order follow its payment, even if the clocks of two
+   * instances differ.
+   */
+  private boolean wasPaidAt(Instant time) {
+    return paymentRecordedAt != null && (!order.isPaidLater() || !time.isBefore(paymentRecordedAt));
+  }
+}
