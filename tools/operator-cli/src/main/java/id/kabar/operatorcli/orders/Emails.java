@@ -105,7 +105,7 @@ public final class Emails implements Runnable {
     Table table = new Table("RECEIVED", "KIND OR SUBJECT", "ORDER OR KEY", "RECIPIENT", "STATUS");
     for (JsonNode email : page.path("emails")) {
       table.row(
-          Order.time(email, "at"),
+          Table.localTime(email, "at"),
           (email.hasNonNull("subject")
                   ? shortened(text(email, "subject"), MAX_NAME_WIDTH)
                   : shortened(text(email, "kind"), MAX_WIDTH))
@@ -124,7 +124,7 @@ public final class Emails implements Runnable {
           "Rejected report %s%s, at %s:%n  %s",
           text(report, "id"),
           report.hasNonNull("orderNumber") ? " of order " + text(report, "orderNumber") : "",
-          Order.time(report, "at"),
+          Table.localTime(report, "at"),
           text(report, "detail"));
     }
     if (page.hasNonNull("note")) {

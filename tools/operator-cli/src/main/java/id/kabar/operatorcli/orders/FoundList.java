@@ -33,7 +33,7 @@ final class FoundList {
       JsonNode latest = email.path("latest");
       String title = text(email, latest.hasNonNull("subject") ? "latest/subject" : "kind");
       table.row(
-          Order.time(email, "createdAt"),
+          Table.localTime(email, "createdAt"),
           Table.shortened(title, MAX_SUBJECT_WIDTH)
               + (latest.path("private").asBoolean(false) ? " (private)" : "")
               + Emails.origin(latest),

@@ -42,7 +42,7 @@ final class Matches {
             ? FoundList.identify(match)
             : Table.sentence(match, "{id}  order {orderNumber}"))
         + "\n    "
-        + Order.time(match, "at")
+        + Table.localTime(match, "at")
         + "  "
         + latest.path("recipient").stringValueOpt().orElse(text(match, "recipient"))
         + Emails.origin(latest)

@@ -2,6 +2,7 @@ package id.kabar.operatorcli.orders;
 
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.serviceclient.ServerFailed;
@@ -85,7 +86,7 @@ public final class RejectedReports implements Runnable {
             kind,
             report.path("reference").stringValueOpt().map(reference -> " " + reference).orElse(""),
             order == null ? withoutOrder : " of order " + order,
-            Order.time(report, "lastAt"),
+            Table.localTime(report, "lastAt"),
             report.path("attempts").asInt(),
             report.path("detail").asString());
   }

@@ -73,7 +73,7 @@ public record ShopBacklog(JsonNode json) {
           Table.text(row, "status"),
           Table.text(row, "type"),
           Table.text(row, row.hasNonNull("orderNumber") ? "orderNumber" : "reference"),
-          Order.time(row, "createdAt"),
+          Table.localTime(row, "createdAt"),
           Table.text(row, "error"));
     }
     table.print();

@@ -1,5 +1,8 @@
 package id.kabar.operatorcli.output;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -21,6 +24,10 @@ public final class Table {
   /** In UTC; a table has room for its seconds. */
   private static final Pattern TIME =
       Pattern.compile("^(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)\\S*Z$");
+
+  private static final DateTimeFormatter LOCAL_TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
+          .withZone(ZoneId.systemDefault());
 
   private final List<List<String>> rows = new ArrayList<>();
 
@@ -55,6 +62,11 @@ public final class Table {
   /** A field as a table shows it. */
   public static String cell(JsonNode object, String field) {
     return TIME.matcher(text(object, field)).replaceFirst("$1 $2");
+  }
+
+  /** A field with an instant, in this machine's time zone. */
+  public static String localTime(JsonNode object, String field) {
+    return LOCAL_TIME.format(Instant.parse(text(object, field)));
   }
 
   public void print() {
