@@ -10,12 +10,14 @@ import id.kabar.notification.content.templates.InvalidTemplate;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.content.templates.TemplateFolder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the brands of a template folder, and compiles those that have changed. An invalid brand
@@ -25,17 +27,40 @@ final class BrandLoader {
 
   private static final Logger log = LoggerFactory.getLogger(BrandLoader.class);
 
+  /** The example order has none, and validation needs the fields of one. */
+  private static final List<Map<String, String>> ADJUSTMENTS =
+      List.of(Map.of("name", "", "amount", ""));
+
   private final Branding defaults;
   private final BuiltInTemplates builtIn;
   private final TemplateCatalog.Variables variables;
   private final AttachmentFiles shopFiles;
   private final Map<String, AttachmentFiles> brandFiles = new HashMap<>();
 
-  BrandLoader(Branding defaults, BuiltInTemplates builtIn, TemplateCatalog.Variables variables) {
+  BrandLoader(EmailKinds kinds, Branding defaults, BuiltInTemplates builtIn) {
     this.defaults = defaults;
     this.builtIn = builtIn;
-    this.variables = variables;
+    Map<String, Map<String, Object>> examples = new TreeMap<>();
+    for (EmailKind kind : kinds.all()) {
+      examples.put(kind.name(), example(kind, TemplateCatalog.ANY));
+    }
+    this.variables = new TemplateCatalog.Variables(examples, this::exampleOfFolder);
     this.shopFiles = new AttachmentFiles(defaults.language());
+  }
+
+  /** The variables against which the templates of a kind are validated. */
+  private Map<String, Object> example(EmailKind kind, Object data) {
+    var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), defaults);
+    example.put("data", data);
+    example.replace("adjustments", List.of(), ADJUSTMENTS);
+    example.replace("includedAdjustments", List.of(), ADJUSTMENTS);
+    return example;
+  }
+
+  private Map<String, Object> exampleOfFolder(@Nullable ObjectNode json) {
+    return example(
+        new FolderKind("example"),
+        json == null ? TemplateCatalog.ANY : RequestExample.of(json).shape());
   }
 
   Brands load(TemplateFolder source, @Nullable Brands previous) {

@@ -3,6 +3,8 @@ package id.kabar.notification.content;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,11 @@ record Brands(Brand shop, Map<String, Brand> named, Map<String, String> errors) 
 
   Stream<Brand> all() {
     return Stream.concat(Stream.of(shop), named.values().stream());
+  }
+
+  /** The kinds of which any brand has templates, valid or not. */
+  Set<String> kinds() {
+    return new TreeSet<>(all().flatMap(brand -> brand.kinds().stream()).toList());
   }
 
   /** Including those that are invalid. */

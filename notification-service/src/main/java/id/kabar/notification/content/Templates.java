@@ -1,23 +1,21 @@
 package id.kabar.notification.content;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toSet;
 
 import id.kabar.notification.content.templates.BrandFolder;
 import id.kabar.notification.content.templates.BuiltInTemplates;
 import id.kabar.notification.content.templates.EmailTemplate;
 import id.kabar.notification.content.templates.InvalidTemplate;
-import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.content.templates.TemplateFolder;
 import id.kabar.notification.provider.Attachment;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.store.FailureReason;
-import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
+import id.kabar.operators.diagnostics.Severity;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,52 +23,36 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.web.util.HtmlUtils;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The brands, templates and fixed attachments in use. The shop's folder is reloaded when it
  * changes; a kind that is invalid then keeps its previous templates.
  */
 @Component
-public class Templates implements Diagnostic {
+public class Templates {
 
   private static final Logger log = LoggerFactory.getLogger(Templates.class);
-
-  /** The example order has none, and validation needs the fields of one. */
-  private static final List<Map<String, String>> ADJUSTMENTS =
-      List.of(Map.of("name", "", "amount", ""));
 
   /** Limits the reloads that a backlog of emails without templates causes. */
   private static final Duration FRESH = Duration.ofMillis(100);
 
-  private static final String KEEPING =
-      "Fix the file. Until then, emails use the previous templates";
-
   /** What one email is made from. */
   record Selection(Branding branding, EmailTemplate template, List<Attachment> attachments) {}
 
-  /** Something for the log and for {@code kabar doctor}. */
-  private record Problem(boolean error, String message, String fix) {}
-
-  private final BuiltInTemplates builtIn;
-  private final Map<String, Map<String, Object>> examples = new TreeMap<>();
-  private final Map<String, Map<String, Object>> minimalExamples = new TreeMap<>();
+  private final Set<String> classKinds;
   private final Branding branding;
   private final CopyRecipients copies;
   private final BrandLoader loader;
+  private final TemplateProblems problems;
   private final @Nullable Path folder;
-  private List<Problem> logged = List.of();
+  private List<Finding> logged = List.of();
   private long readAt = System.nanoTime() - FRESH.toNanos();
   private volatile Brands current;
 
@@ -78,19 +60,14 @@ public class Templates implements Diagnostic {
   private volatile @Nullable String unreadable;
 
   Templates(EmailKinds kinds, Branding branding, CopyRecipients copies, EmailSettings settings) {
-    this.builtIn = new BuiltInTemplates();
+    var builtIn = new BuiltInTemplates();
+    this.classKinds = kinds.all().stream().map(EmailKind::name).collect(toSet());
     this.branding = branding;
     this.copies = copies;
-    for (EmailKind kind : kinds.all()) {
-      examples.put(kind.name(), example(kind, TemplateCatalog.ANY));
-      minimalExamples.put(
-          kind.name(), TemplateVariables.of(kind, new EventData(Examples.minimal(kind)), branding));
-    }
     String path = settings.templates();
     this.folder = path == null || path.isBlank() ? null : Path.of(path.strip()).toAbsolutePath();
-    this.loader =
-        new BrandLoader(
-            branding, builtIn, new TemplateCatalog.Variables(examples, this::exampleOfFolder));
+    this.loader = new BrandLoader(kinds, branding, builtIn);
+    this.problems = new TemplateProblems(classKinds, builtIn, copies);
     try {
       this.current = load(null);
     } catch (InvalidTemplate e) {
@@ -108,7 +85,7 @@ public class Templates implements Diagnostic {
         .errors()
         .forEach(
             (kind, error) -> {
-              if (examples.containsKey(kind)) {
+              if (classKinds.contains(kind)) {
                 throw new InvalidConfigurationPropertyValueException(
                     "email.templates", path, error);
               }
@@ -122,23 +99,14 @@ public class Templates implements Diagnostic {
     }
   }
 
-  private Map<String, Object> example(EmailKind kind, Object data) {
-    var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), branding);
-    example.put("data", data);
-    example.replace("adjustments", List.of(), ADJUSTMENTS);
-    example.replace("includedAdjustments", List.of(), ADJUSTMENTS);
-    return example;
-  }
-
-  private Map<String, Object> exampleOfFolder(@Nullable ObjectNode json) {
-    return example(
-        new FolderKind("example"),
-        json == null ? TemplateCatalog.ANY : RequestExample.of(json).shape());
-  }
-
   private Brands load(@Nullable Brands previous) {
     return loader.load(
         folder == null ? TemplateFolder.EMPTY : TemplateFolder.read(folder), previous);
+  }
+
+  /** The shop's folder; null if only the built-in templates are in use. */
+  @Nullable Path folder() {
+    return folder;
   }
 
   Brands brands() {
@@ -265,7 +233,7 @@ public class Templates implements Diagnostic {
 
   /** The kinds of which any brand has templates, valid or not. */
   public Set<String> kinds() {
-    return new TreeSet<>(current.all().flatMap(brand -> brand.kinds().stream()).toList());
+    return current.kinds();
   }
 
   /** Returns why the latest templates of a kind, or settings of its brand, are not in use. */
@@ -316,150 +284,17 @@ public class Templates implements Diagnostic {
   }
 
   private void logProblems() {
-    List<Problem> problems = problems();
-    for (Problem problem : problems) {
+    List<Finding> found = problems();
+    for (Finding problem : found) {
       if (!logged.contains(problem)) {
-        (problem.error() ? log.atError() : log.atWarn())
+        (problem.severity() == Severity.ERROR ? log.atError() : log.atWarn())
             .log("{}. {}", problem.message(), problem.fix());
       }
     }
-    logged = problems;
+    logged = found;
   }
 
-  private List<Problem> problems() {
-    List<Problem> problems = new ArrayList<>();
-    Optional.ofNullable(unreadable)
-        .ifPresent(
-            error -> problems.add(new Problem(true, error, KEEPING + " and a restart fails.")));
-    current.all().forEach(brand -> addProblems(brand, problems));
-    for (String error : current.errors().values()) {
-      problems.add(
-          new Problem(
-              true,
-              error,
-              "Until then, this brand's emails use its previous settings, if any, or wait."));
-    }
-    for (String kind : copies.unknown(kinds())) {
-      problems.add(
-          new Problem(
-              false,
-              "email.kinds." + kind + ".copy-to names no kind of email",
-              "Use one of " + String.join(", ", kinds()) + ", or create its folder."));
-    }
-    return problems.stream().distinct().toList(); // a partial's error is that of many kinds
-  }
-
-  private void addProblems(Brand brand, List<Problem> problems) {
-    brand
-        .catalog()
-        .errors()
-        .forEach(
-            (kind, error) ->
-                problems.add(
-                    examples.containsKey(kind)
-                            && error.equals(current.shop().catalog().errors().get(kind))
-                        ? new Problem(true, error, KEEPING + " and a restart fails.")
-                        : new Problem(
-                            examples.containsKey(kind),
-                            error,
-                            KEEPING + ", if any, or are dead-lettered.")));
-    brand.attachments().errors().values().stream()
-        .map(error -> new Problem(true, error, "Until then, these emails are dead-lettered."))
-        .forEach(problems::add);
-    for (List<String> warnings :
-        List.of(
-            brand.branding().warnings(),
-            brand.catalog().warnings(),
-            brand.attachments().warnings(brand.catalog().kinds()))) {
-      warnings.forEach(warning -> problems.add(new Problem(false, warning, "Fix or remove it.")));
-    }
-    Stream.concat(
-            brand.branding().languages().stream(),
-            Stream.of(brand.branding().language()).filter(builtIn::hasTranslation))
-        .filter(language -> !brand.catalog().hasLanguage(language))
-        .map(this::missingLanguage)
-        .forEach(problems::add);
-  }
-
-  private Problem missingLanguage(Locale language) {
-    String code = language.getLanguage();
-    return new Problem(
-        false,
-        "No email is in the language " + code,
-        builtIn.hasTranslation(language)
-            ? "To use the built-in translation, set EMAIL_LANGUAGES=" + code + "."
-            : "Use a code such as de, or translate en/labels.properties into "
-                + code
-                + "/labels.properties.");
-  }
-
-  @Override
-  public String name() {
-    return "templates";
-  }
-
-  @Override
-  public List<Finding> run() {
-    reload();
-    List<Problem> problems = problems();
-    List<Finding> findings = new ArrayList<>();
-    if (problems.stream().noneMatch(Problem::error)) {
-      findings.add(Finding.ok(summary()));
-    }
-    for (Problem problem : problems) {
-      findings.add(
-          problem.error()
-              ? Finding.error(problem.message(), problem.fix())
-              : Finding.warning(problem.message(), problem.fix()));
-    }
-    for (String file :
-        current
-            .all()
-            .flatMap(brand -> brand.catalog().emptyFor(minimalExamples).stream())
-            .distinct()
-            .toList()) {
-      findings.add(
-          Finding.warning(
-              file
-                  + " is empty for an order without optional fields, whose email would be dead-lettered",
-              "Add fixed text, or use {{orderReference}} for {{orderNumber}}."));
-    }
-    for (Brand brand : current.all().filter(this::hidesLegalFooter).toList()) {
-      findings.add(
-          Finding.warning(
-              "The receipt of " + brand.branding().from() + " lacks its legal footer",
-              "Add {{#shop.legalLines}}{{.}}{{/shop.legalLines}} to your footer or templates."));
-    }
-    return findings;
-  }
-
-  private boolean hidesLegalFooter(Brand brand) {
-    List<String> lines = brand.branding().legalLines();
-    Map<String, Object> variables = new HashMap<>(requireNonNull(minimalExamples.get("receipt")));
-    variables.put("shop", brand.branding().variables());
-    return !lines.isEmpty()
-        && brand.catalog().select("receipt", null).stream()
-            .flatMap(
-                each ->
-                    Stream.of(each.text(), each.html())
-                        .map(part -> part.execute(each.context(variables))))
-            .anyMatch(output -> !HtmlUtils.htmlUnescape(output).contains(lines.getFirst()));
-  }
-
-  private String summary() {
-    if (folder == null) {
-      return "The built-in templates are in use";
-    }
-    TemplateCatalog catalog = current.shop().catalog();
-    Set<String> folderKinds = new TreeSet<>(catalog.kinds());
-    folderKinds.removeAll(examples.keySet());
-    return "The templates in "
-        + folder
-        + " are "
-        + (catalog.errors().isEmpty() ? "valid" : "in use")
-        + (folderKinds.isEmpty() ? "" : "; folder kinds: " + String.join(", ", folderKinds))
-        + (current.named().isEmpty()
-            ? ""
-            : "; brands: " + String.join(", ", current.named().keySet()));
+  List<Finding> problems() {
+    return problems.of(current, unreadable);
   }
 }

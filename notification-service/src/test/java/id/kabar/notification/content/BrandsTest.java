@@ -122,7 +122,7 @@ class BrandsTest {
     assertThat(content.templates.attachmentBytes()).containsEntry("receipt", 3L);
 
     write("en/labels.properties", "receipt.message=Changed");
-    assertThat(content.templates.run().toString())
+    assertThat(content.diagnostic.run().toString())
         .contains("brands: tee", "post@tee.example> lacks its legal footer")
         .doesNotContain("not used");
     assertThat(content.email("receipt", TEE).text()).contains("Changed");
@@ -155,7 +155,7 @@ class BrandsTest {
     write(SETTINGS, FROM);
     content.templates.reload();
     write(SETTINGS, "");
-    assertThat(content.templates.run().toString()).contains("ERROR", "from is missing");
+    assertThat(content.diagnostic.run().toString()).contains("ERROR", "from is missing");
     assertThat(content.email("receipt", TEE).from()).startsWith("Teehaus");
 
     FileSystemUtils.deleteRecursively(folder.resolve("brands/tee"));
@@ -175,7 +175,7 @@ class BrandsTest {
     write(SETTINGS, FROM + "color = #7c2d12\nlegal-footer=Shop #1\n" + line);
     GivenContent content = load();
 
-    assertThat(content.templates.run())
+    assertThat(content.diagnostic.run())
         .hasSize(2)
         .last()
         .asString()
@@ -188,7 +188,7 @@ class BrandsTest {
   void textThatResemblesACommentHasNoWarning(String footer) throws IOException {
     write(SETTINGS, FROM + "legal-footer=" + footer);
 
-    assertThat(load().templates.run()).hasSize(1);
+    assertThat(load().diagnostic.run()).hasSize(1);
   }
 
   @Test
@@ -197,11 +197,11 @@ class BrandsTest {
     write(SETTINGS, FROM);
     write("brands/kopi/brand.properties", "from=kopi@kopi.example\nlanguage=de");
     GivenContent content = load();
-    assertThat(content.templates.run().toString()).contains("ignoring slogan");
+    assertThat(content.diagnostic.run().toString()).contains("ignoring slogan");
 
     write("brands/tee/en/receipt/subject.txt", "{{label.slogan}}");
 
-    assertThat(content.templates.run()).hasSize(1);
+    assertThat(content.diagnostic.run()).hasSize(1);
   }
 
   @Test
@@ -222,7 +222,7 @@ class BrandsTest {
   void svgLogoOfTheDefaultBrandIsReported() {
     var content = new GivenContent("shop.logo-url", "https://toko.example/logo.svg");
 
-    assertThat(content.templates.run().toString()).contains("email.shop.logo-url: ", "SVG");
+    assertThat(content.diagnostic.run().toString()).contains("email.shop.logo-url: ", "SVG");
   }
 
   @Test
@@ -254,7 +254,7 @@ class BrandsTest {
     assertThatThrownBy(() -> content.email("receipt", TEE))
         .hasMessageContainingAll("Waiting", "tee/en/receipt/subject.txt");
     assertThat(content.templates.usableKinds("tee")).contains("refund").doesNotContain("receipt");
-    assertThat(content.templates.run().toString())
+    assertThat(content.diagnostic.run().toString())
         .contains("kopi.properties is not used", "labels.properties is not used");
   }
 

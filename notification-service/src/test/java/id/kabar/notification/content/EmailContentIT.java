@@ -35,6 +35,11 @@ class EmailContentIT extends RunningService {
   }
 
   @Test
+  void diagnosticsIncludeTheTemplates() {
+    assertThat(get("/diagnostics").path("checks").findValuesAsString("name")).contains("templates");
+  }
+
+  @Test
   void guideShowsTheTestedKind() throws IOException {
     String guide = Files.readString(Path.of("../docs/guides/add-a-kind-of-email.md"));
     String source =

@@ -308,7 +308,7 @@ class FolderKindTest {
         .hasMessage(
             "Waiting for the templates of half: " + folder + "/en/half/body.txt is missing");
     assertThat(content.templates.usableKinds(null)).contains("new").doesNotContain("half");
-    assertThat(content.templates.run().toString())
+    assertThat(content.diagnostic.run().toString())
         .contains("Old receipt/ is not used", "newsletter/ is not used", "refund/subject.txt");
   }
 
@@ -415,7 +415,7 @@ class FolderKindTest {
     assertThat(content.email("receipt", "{}").attachments())
         .extracting(Attachment::name)
         .containsExactly("Returns.pdf", "Terms.pdf");
-    assertThat(content.templates.run().toString())
+    assertThat(content.diagnostic.run().toString())
         .containsSubsequence("Returns.pdf", "not a valid PDF")
         .doesNotContain("Terms");
   }
@@ -428,7 +428,7 @@ class FolderKindTest {
 
     assertThatThrownBy(() -> email(content, "low_stock", ORDER))
         .hasMessageEndingWith("body.txt, or request the existing kind low-stock instead");
-    assertThat(content.templates.run().toString())
+    assertThat(content.diagnostic.run().toString())
         .contains("low-stock/attachment is not used: rename it to attachments");
   }
 
@@ -461,7 +461,7 @@ class FolderKindTest {
         .containsExactly("b@example.com");
 
     GivenContent content = load("kinds.low-stock.copy-to", "a@example.com");
-    assertThat(content.templates.run().toString()).contains("low-stock.copy-to names no kind");
+    assertThat(content.diagnostic.run().toString()).contains("low-stock.copy-to names no kind");
     writeKind("en/low-stock", "Low", "Text");
     content.templates.reload();
     Envelope copy = content.kinds.shopCopies(request(content, "low-stock", data(""))).getFirst();

@@ -27,6 +27,7 @@ public final class GivenContent {
 
   public final EmailKinds kinds;
   final Templates templates;
+  final TemplateDiagnostic diagnostic;
   final EmailRenderer renderer;
   private final EmailSettings email;
 
@@ -50,6 +51,7 @@ public final class GivenContent {
     var copies = new CopyRecipients(environment);
     kinds = new EmailKinds(classes.toList(), copies);
     templates = new Templates(kinds, branding, copies, email);
+    diagnostic = new TemplateDiagnostic(templates, kinds, branding);
     renderer = new EmailRenderer(templates);
   }
 

@@ -124,7 +124,7 @@ class LanguagesTest {
     write("en/labels.properties", "total=All \\\r\n  in all\r\n# a \\\r\n" + line + "\r\n");
     GivenContent content = load();
 
-    assertThat(content.templates.run())
+    assertThat(content.diagnostic.run())
         .filteredOn(it -> it.toString().contains("WARN"))
         .singleElement()
         .asString()
@@ -141,7 +141,7 @@ class LanguagesTest {
     write("en/labels.properties", "legal=<b>Terms</b>\nhint=<b>Hint</b>");
     write("en/receipt/body.html", "{{{label.legal}}} {{label.hint}}");
 
-    assertThat(load().templates.run().toString())
+    assertThat(load().diagnostic.run().toString())
         .contains("line 2: HTML")
         .doesNotContain("line 1: HTML");
   }
@@ -172,7 +172,7 @@ class LanguagesTest {
           {{label.own}}
         """);
 
-    assertThat(loadAllKinds().templates.run()).hasSize(1);
+    assertThat(loadAllKinds().diagnostic.run()).hasSize(1);
   }
 
   @Test
@@ -198,7 +198,7 @@ class LanguagesTest {
     assertThat(subject(content, "en")).startsWith("Payment received");
     assertThat(List.of("id", "ja", "sv", ""))
         .allMatch(other -> subject(content, other).startsWith("Zahlung"));
-    assertThat(content.templates.run().toString()).contains("sv/labels.properties");
+    assertThat(content.diagnostic.run().toString()).contains("sv/labels.properties");
   }
 
   @Test
@@ -239,7 +239,7 @@ class LanguagesTest {
     GivenContent content = loadAllKinds("language", "de");
 
     assertThat(subject(content, "de")).isEqualTo("Our own");
-    assertThat(content.templates.run().toString()).contains("EMAIL_LANGUAGES=de");
+    assertThat(content.diagnostic.run().toString()).contains("EMAIL_LANGUAGES=de");
   }
 
   @Test
@@ -268,7 +268,7 @@ class LanguagesTest {
         "receipt.subject=Kvitto {{orderNumber}}\nreciept.title=Kvitto\nown.note=Hej");
     write("sv_SE/refund/subject.txt", "{{label.own.note}}");
 
-    assertThat(content.templates.run().toString())
+    assertThat(content.diagnostic.run().toString())
         .contains(
             "stay in English: amount, button.invoice", "reciept.title, which no template uses")
         .doesNotContain("own.note", "has no body");

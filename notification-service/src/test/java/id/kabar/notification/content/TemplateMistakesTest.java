@@ -63,7 +63,7 @@ class TemplateMistakesTest {
     var kind = kind("Text", "../../id/note/required.txt", "cdoe");
 
     assertThat(kind.email("{}").text()).isEqualTo("Text");
-    assertThat(kind.content.templates.run().toString()).contains("data.cdoe is ignored");
+    assertThat(kind.content.diagnostic.run().toString()).contains("data.cdoe is ignored");
   }
 
   @Test
@@ -89,7 +89,7 @@ class TemplateMistakesTest {
     Files.writeString(folder.resolve("en/note/body.txt"), "Text {{data.other}}");
     var warnings = new RenderWarnings();
 
-    assertThat(warnings.during(kind.content.templates::run)).hasSize(1);
+    assertThat(warnings.during(kind.content.diagnostic::run)).hasSize(1);
     assertThat(warnings.list()).isEmpty();
   }
 
@@ -219,11 +219,11 @@ class TemplateMistakesTest {
           """)
   void reportsForeignSyntaxWithTheFormThatWorks(String source, boolean loads, String fix)
       throws IOException {
-    Templates templates = new GivenKind(folder, "body.html", "Hi\n" + source).content.templates;
+    GivenContent content = new GivenKind(folder, "body.html", "Hi\n" + source).content;
 
-    assertThat(templates.run().toString())
+    assertThat(content.diagnostic.run().toString())
         .containsSubsequence("body.html, line 2: ", "is not supported", fix);
-    assertThat(templates.usableKinds(null).contains("note")).isEqualTo(loads);
+    assertThat(content.templates.usableKinds(null).contains("note")).isEqualTo(loads);
   }
 
   @ParameterizedTest
@@ -255,7 +255,7 @@ class TemplateMistakesTest {
       throws IOException {
     var kind = new GivenKind(folder, "body.txt", "Text", file, content);
 
-    assertThat(kind.content.templates.run().toString())
+    assertThat(kind.content.diagnostic.run().toString())
         .contains(Path.of(file).getFileName() + " " + problem)
         .doesNotContain("severity=ERROR");
     assertThat(kind.email("{}").text()).isNotBlank();
@@ -278,7 +278,7 @@ class TemplateMistakesTest {
   void doesNotWarnOfAFileThatIsRight(String file, String content) throws IOException {
     var kind = new GivenKind(folder, "body.txt", "Text", file, content);
 
-    assertThat(kind.content.templates.run()).hasSize(1);
+    assertThat(kind.content.diagnostic.run()).hasSize(1);
   }
 
   @ParameterizedTest
@@ -290,7 +290,7 @@ class TemplateMistakesTest {
         "src/test/resources/released/33e5667-templates"
       })
   void shippedTemplatesHaveNoWarning(String templates) {
-    assertThat(new GivenContent("templates", templates).templates.run()).hasSize(1);
+    assertThat(new GivenContent("templates", templates).diagnostic.run()).hasSize(1);
   }
 
   @Test

@@ -243,7 +243,7 @@ class TemplatesTest {
 
     assertThat(receipt(content, "de").html()).contains("Danke").doesNotContain("Thank you");
     assertThat(receipt(content, "de").subject()).startsWith("Payment received");
-    assertThat(content.templates.run().toString()).contains("de/receipt/ has no subject.txt");
+    assertThat(content.diagnostic.run().toString()).contains("de/receipt/ has no subject.txt");
   }
 
   @Test
@@ -268,7 +268,7 @@ class TemplatesTest {
     assertThatThrownBy(() -> receipt(content, "id"))
         .isInstanceOf(RenderFailed.class)
         .hasMessageContaining("body.txt");
-    assertThat(content.templates.run().toString()).contains("id/receipt is empty");
+    assertThat(content.diagnostic.run().toString()).contains("id/receipt is empty");
   }
 
   @Test
@@ -335,13 +335,13 @@ class TemplatesTest {
     write("id/subject.txt", "{{#orderId}} Lunas");
     content.templates.reload();
     assertThat(receipt(content, "id").subject()).isEqualTo("Lunas INV/2026/0042");
-    assertThat(content.templates.run().toString()).contains("ERROR", "id/subject.txt, line 1");
+    assertThat(content.diagnostic.run().toString()).contains("ERROR", "id/subject.txt, line 1");
 
     write("id/subject.txt", "Sudah lunas");
     writeEmail("id/refunds", "Misspelled kind");
     content.templates.reload();
     assertThat(receipt(content, "id").subject()).isEqualTo("Sudah lunas");
-    assertThat(content.templates.run().toString())
+    assertThat(content.diagnostic.run().toString())
         .doesNotContain("ERROR")
         .contains("folder kinds: refunds");
   }
