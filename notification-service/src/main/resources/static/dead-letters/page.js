@@ -1,6 +1,6 @@
 // The dead-letter list, its replays and bulk actions.
 import { confirmAction } from '../confirm.js';
-import { announce, button, byId, element, messageOf, setContent, showProblem } from '../dom.js';
+import { announce, button, byId, element, messageOf, setChildren, setContent, showProblem } from '../dom.js';
 import { causeName, logClues, plural, time } from '../format.js';
 import { keepUpdated, refresh } from '../live.js';
 import { request } from '../session.js';
@@ -16,15 +16,12 @@ function showCauses(counts) {
       : `${all.toLocaleString()} open: ` + open.map(([cause, states]) => `${states.OPEN.toLocaleString()} ${causeName(cause).toLowerCase()}`).join(', ');
 }
 
-/** Adds, moves and removes only the elements that have changed, so that the focus stays where it is. */
+/** Keeps the element of a record that is already shown, so that the focus stays where it is. */
 function showEach(parent, prefix, records, create, update) {
-  const shown = new Set(records.map(record => prefix + record.id));
-  for (const item of [...parent.children]) if (!shown.has(item.id)) item.remove();
-  records.forEach((record, position) => {
-    const item = document.getElementById(prefix + record.id) ?? Object.assign(create(record), { id: prefix + record.id });
-    if (parent.children[position] !== item) parent.insertBefore(item, parent.children[position] ?? null);
-    update(item, record);
-  });
+  const items = records.map(record => Object.assign(create(record), { id: prefix + record.id }));
+  for (const item of items) item.dataset.key = item.id;
+  setChildren(parent, items);
+  records.forEach((record, position) => update(parent.children[position], record));
 }
 
 // Replays. Version 0.12.0 responds without `summary` and `outcomes`.
