@@ -72,6 +72,12 @@
 			<artifactId>postgresql</artifactId>
 		</dependency>
 		<dependency>
+			<!-- The driver's own classes carry these annotations; javac warns where it cannot read them -->
+			<groupId>org.checkerframework</groupId>
+			<artifactId>checker-qual</artifactId>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.mariadb.jdbc</groupId>
 			<artifactId>mariadb-java-client</artifactId>
 			<scope>runtime</scope>

@@ -156,7 +156,7 @@ final class ExportSql {
       """
           + IS_THEIR_ORDER
           + """
-      as of_their_order) a
+      as of_their_order offset 0) a -- without the offset, each use would evaluate it again
       cross join lateral (select (o.id is null or of_their_order) and coalesce(concerns ~ :pattern, true) as about_them) b
       cross join lateral (select about_them and not secret and not private as is_shown) c
       order by page.created_at, page.id

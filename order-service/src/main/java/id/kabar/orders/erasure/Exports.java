@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGStatement;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
@@ -108,12 +109,13 @@ class Exports {
             "afterTime", after.createdAt(),
             "afterId", after.id(),
             "limit", MAX_ROWS);
-    // A reused plan would ignore how many of the orders are the customer's.
-    jdbc.getJdbcOperations().execute("set local plan_cache_mode = force_custom_plan");
     return jdbc.execute(
         query,
         parameters,
         statement -> {
+          // A reused plan would ignore how many of the orders are the customer's. Setting
+          // plan_cache_mode instead would also plan failed_corrections() again for every row.
+          statement.unwrap(PGStatement.class).setPrepareThreshold(0);
           statement.setFetchSize(5); // each may be an order of the maximum size
           try (ResultSet rows = statement.executeQuery()) {
             return read(rows, customer);

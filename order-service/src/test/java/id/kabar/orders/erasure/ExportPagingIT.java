@@ -26,6 +26,9 @@ class ExportPagingIT {
   private static final String ROWS_READ =
       "select sum(pg_stat_get_xact_tuples_returned(oid)) from pg_class where relnamespace = 'public'::regnamespace";
 
+  private static final String BLOCKS_OF_REJECTIONS =
+      "select sum(pg_stat_get_xact_blocks_fetched(oid)) from pg_class where starts_with(relname, 'rejected_')";
+
   private static final Database few = givenOrders(FEW);
   private static final Database many = givenOrders(10 * FEW);
 
@@ -59,15 +62,29 @@ class ExportPagingIT {
     String query = list.equals("orders") ? ExportSql.ORDERS : ExportSql.REQUESTED_EMAILS;
     var customer = new EmailAddress(name + "@example.com");
 
-    long ofFew = rowsRead(few, query, customer, perOrder * FEW);
-    long ofMany = rowsRead(many, query, customer, perOrder * 10 * FEW);
+    long ofFew = measure(ROWS_READ, few, query, customer, perOrder * FEW);
+    long ofMany = measure(ROWS_READ, many, query, customer, perOrder * 10 * FEW);
 
     System.out.printf("FIGURE: %s of %s: %d and %d rows%n", list, name, ofFew, ofMany);
     assertThat(ofMany).isLessThanOrEqualTo(12 * ofFew);
   }
 
+  /** One check reads up to four blocks of the empty indexes, and planning it reads four more. */
+  @ParameterizedTest
+  @CsvSource({"orders, 1", "requestedEmails, 2"})
+  void checksEachEntryOnceForFailedCorrectionsWithoutPlanningAgain(String list, int perOrder)
+      throws SQLException {
+    String query = list.equals("orders") ? ExportSql.ORDERS : ExportSql.REQUESTED_EMAILS;
+    var customer = new EmailAddress("ani@example.com");
+
+    long blocks = measure(BLOCKS_OF_REJECTIONS, few, query, customer, perOrder * FEW);
+
+    System.out.printf("FIGURE: %s: %d blocks of rejections%n", list, blocks);
+    assertThat(blocks).isLessThan(5L * perOrder * FEW);
+  }
+
   /** Reads all pages in one transaction, because PostgreSQL publishes its other counts late. */
-  private static long rowsRead(Database database, String query, EmailAddress customer, int expected)
+  private static long measure(String counter, Database database, String query, EmailAddress customer, int expected)
       throws SQLException {
     try (Connection connection = database.connect()) {
       connection.setAutoCommit(false);
@@ -80,7 +97,7 @@ class ExportPagingIT {
         found += page.entries().size() + page.notIncluded();
       }
       assertThat(found).isEqualTo(expected);
-      return JdbcClient.create(jdbc).sql(ROWS_READ).query(Long.class).single();
+      return JdbcClient.create(jdbc).sql(counter).query(Long.class).single();
     }
   }
 }
