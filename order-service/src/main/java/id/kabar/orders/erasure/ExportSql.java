@@ -36,7 +36,11 @@ final class ExportSql {
           + AttachmentSql.MESSAGE
           + " order by position) ";
 
-  /** A payment of 0.1.0 has no event id. An order without a number is known by its id. */
+  /**
+   * A payment of 0.1.0 has no event id. An order without a number is known by its id. The emails
+   * are those of {@code OrderEvents}, which would need several queries for each order; {@code
+   * ExportIT} fails for a type of event that is missing here.
+   */
   static final String ORDERS =
       """
       select page.*, other_addresses, null::uuid as message_event,

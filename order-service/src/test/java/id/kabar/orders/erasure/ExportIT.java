@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
+import id.kabar.orders.event.Event;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -129,6 +130,10 @@ class ExportIT {
       assertThat(exported.get(i).findValuesAsString("id"))
           .containsExactlyInAnyOrderElementsOf(shop.inOutbox(orders.get(i), "eventId"));
     }
+    String types = "select event_type from outbox_event where aggregate_id = ?";
+    assertThat(orders.stream().flatMap(it -> shop.sql().queryForList(types, String.class, it).stream()))
+        .as("A new type of event needs a report in this test, and a row in ExportSql.ORDERS")
+        .hasSameElementsAs(Event.types().filter(it -> !it.equals("EmailRequested")).toList());
   }
 
   @Test
