@@ -6,7 +6,6 @@ import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.attachment.AttachmentSql;
 import id.kabar.orders.customer.EmailAddress;
-import id.kabar.support.addresses.StoredAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.Array;
 import java.sql.ResultSet;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGStatement;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
@@ -38,14 +36,6 @@ import tools.jackson.databind.util.RawValue;
 class Exports {
 
   static final String PLACEHOLDERS = "@kabar.invalid";
-
-  private static final String HIDDEN = "(another address)";
-
-  /** For the text of a JSON value. An escape is a match too, so that no address starts in one. */
-  private static final Pattern ADDRESS_OR_ESCAPE =
-      Pattern.compile(
-          "([^\\s\"\\\\<>()\\[\\],;:@/]{1,64}?(?:@|%40)[\\p{L}\\p{M}\\p{N}.-]{1,253}\\.[\\p{L}\\p{M}\\p{N}-]+)"
-              + "|\\\\(?:u\\p{XDigit}{4}|.)");
 
   private static final int MAX_ROWS = 1000;
 
@@ -141,7 +131,10 @@ class Exports {
         UUID message = rows.getObject("message_event", UUID.class);
         entry = message == null ? entry : withMessage(entry, message);
         characters += entry.length();
-        entry = withoutOthers(entry, rows.getArray("other_addresses"), customer);
+        Array former = rows.getArray("other_addresses");
+        if (former != null) {
+          entry = OtherAddresses.hide(entry, List.of((String[]) former.getArray()), customer);
+        }
         // An order's tree may not fit the heap. A message may have characters that need an escape.
         entries.add(message == null ? new POJONode(new RawValue(entry)) : JSON.readTree(entry));
       }
@@ -167,26 +160,5 @@ class Exports {
             .optional()
             .orElseGet(() -> ExportedMessage.omitted("no longer recorded"));
     return ((ObjectNode) JSON.readTree(entry)).setAll(content).toString();
-  }
-
-  /** The shop may have copied a former address into the name, the data or a message. */
-  private static String withoutOthers(String entry, @Nullable Array former, EmailAddress customer)
-      throws SQLException {
-    List<String> addresses = former == null ? List.of() : List.of((String[]) former.getArray());
-    if (addresses.stream().anyMatch(it -> it.endsWith(PLACEHOLDERS))) {
-      // Only its digest is left, so any address but the customer's may be the former one.
-      Pattern own = Pattern.compile(new StoredAddress(customer.spellings()).pattern());
-      return ADDRESS_OR_ESCAPE
-          .matcher(entry)
-          .replaceAll(
-              it -> it.group(1) == null || own.matcher(it.group()).matches() ? "$0" : HIDDEN);
-    }
-    List<String> others =
-        addresses.stream()
-            .map(EmailAddress::new)
-            .filter(it -> !it.isSameMailbox(customer))
-            .flatMap(it -> it.spellings().stream())
-            .toList();
-    return others.isEmpty() ? entry : entry.replaceAll(new StoredAddress(others).pattern(), HIDDEN);
   }
 }
