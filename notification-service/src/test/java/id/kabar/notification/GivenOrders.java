@@ -244,6 +244,22 @@ public final class GivenOrders {
             .willReturn(okJson("{\"orders\":[],\"next\":\"page-2\"}")));
   }
 
+  /** Every search for this text says that its lists are cut off. */
+  public void cutsOffListsOf(String text) {
+    String response =
+        """
+        {"emails":[],"matches":[],"rejectedReports":[],"otherDomains":[],"partialAddresses":true,
+         "more":true,"moreRejectedReports":true,"moreOtherDomains":true}
+        """;
+    Map.of("/emails", "to", "/search", "q")
+        .forEach(
+            (path, parameter) ->
+                server.stubFor(
+                    get(urlPathEqualTo(path))
+                        .withQueryParam(parameter, equalTo(text))
+                        .willReturn(okJson(response))));
+  }
+
   private static String orderJson(UUID order, String customer, Instant paidAt) {
     return """
         {"id":"%s","customerEmail":"%s","totalAmount":15000000,"currency":"IDR","status":"%s",\

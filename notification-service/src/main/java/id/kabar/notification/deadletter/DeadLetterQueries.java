@@ -37,6 +37,8 @@ public class DeadLetterQueries {
   private static final String ATTEMPTS = SqlFile.read(DeadLetterQueries.class, "attempts.sql");
   private static final String ACTIONS = SqlFile.read(DeadLetterQueries.class, "actions.sql");
 
+  public static final int MAX_ACTIONS = 200;
+
   private static final String EXPIRED =
       "select count(*) from dead_letter where expired_at between now() - interval '1 hour' and now()";
   private static final String CONTENT = "select payload, headers from dead_letter where id = :id";
@@ -186,8 +188,12 @@ public class DeadLetterQueries {
     return jdbc.sql(ATTEMPTS).param("id", id).query(DeadLetter.Attempt.class).list();
   }
 
-  /** Returns the latest 200 audit entries, the oldest first. */
+  /** Returns the latest {@link #MAX_ACTIONS} audit entries, the oldest first. */
   public List<DeadLetter.Action> actions(long id) {
-    return jdbc.sql(ACTIONS).param("id", id).query(DeadLetter.Action.class).list();
+    return jdbc.sql(ACTIONS)
+        .param("id", id)
+        .param("limit", MAX_ACTIONS)
+        .query(DeadLetter.Action.class)
+        .list();
   }
 }

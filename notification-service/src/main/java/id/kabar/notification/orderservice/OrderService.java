@@ -56,8 +56,11 @@ public class OrderService {
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Orders(List<Order> orders, @Nullable String next) {}
 
+  /** If {@code more} is true, the list is full, so that older emails may match too. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Emails(@JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestedEmail> emails) {}
+  public record Emails(
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestedEmail> emails,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) boolean more) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Attachments(List<AttachmentSummary> attachments) {}
@@ -164,29 +167,27 @@ public class OrderService {
   }
 
   /** The latest requested emails with this key, of any kind. */
-  public List<RequestedEmail> emailsByKey(String key) {
+  public Emails emailsByKey(String key) {
     return searchEmails("key", key);
   }
 
   /** The latest requested emails with this reference. */
-  public List<RequestedEmail> emailsByReference(String reference) {
+  public Emails emailsByReference(String reference) {
     return searchEmails("reference", reference);
   }
 
   /** The latest requested emails to a mailbox. */
-  public List<RequestedEmail> emailsTo(String address) {
+  public Emails emailsTo(String address) {
     return searchEmails("to", address);
   }
 
   /** No email has a value that order-service rejects. */
-  private List<RequestedEmail> searchEmails(String parameter, String value) {
+  private Emails searchEmails(String parameter, String value) {
     try {
-      return client
-          .list(Emails.class, TIMEOUT, "/emails?" + parameter + "={value}", value)
-          .emails();
+      return client.list(Emails.class, TIMEOUT, "/emails?" + parameter + "={value}", value);
     } catch (OrderServiceException e) {
       if (e.status() == 400) {
-        return List.of();
+        return new Emails(List.of(), false);
       }
       throw lookupFailed(e);
     }

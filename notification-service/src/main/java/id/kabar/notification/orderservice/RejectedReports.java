@@ -1,6 +1,8 @@
 package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +12,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param open the number of all of them
  * @param reports the newest 100 that match the request
+ * @param more whether that list is full
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RejectedReports(
-    int open, List<RejectedReport> reports, WrongRecipients wrongRecipients) {
+    int open,
+    List<RejectedReport> reports,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean more,
+    WrongRecipients wrongRecipients) {
 
   /** The open reports of emails whose recipient is their only error, and their failed rows. */
   @JsonIgnoreProperties(ignoreUnknown = true)

@@ -3,6 +3,6 @@ select * from (
     from dead_letter_action
     where letter_id = :id
     order by at desc
-    limit 200
+    limit :limit
 ) latest
 order by at

@@ -240,8 +240,8 @@ class ProviderOutageIT extends ServiceWithShortTimeouts {
         .contains("gate", "reason", "since", "refusal", "manual", "manualBy", "manualReason")
         .contains("paused", "givingUp", "verifyingLedger", "oldestMillis", "pending", "orders")
         .contains("provider", "quota", "lastFailure", "fallback", "orderServiceFailure")
-        .contains("refused", "failures")
-        .hasSize(22);
+        .contains("refused", "failures", "moreOrders")
+        .hasSize(23);
     assertThat(provider.get("waiting").asInt()).isEqualTo(1);
     assertThat(provider.get("throttledMillis").asLong()).isBetween(0L, 3_000L);
     PROVIDER.accepts();

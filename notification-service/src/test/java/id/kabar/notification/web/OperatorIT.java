@@ -46,6 +46,35 @@ class OperatorIT extends RunningService {
   }
 
   @Test
+  @Tag("slow")
+  void saysThatAFullHistoryMayHaveOlderActions() {
+    String deadLetter = "/dead-letters/" + idOf(rejected());
+    assertThat(get(deadLetter).required("moreHistory").asBoolean()).isFalse();
+
+    for (int i = 0; i <= 200; i++) {
+      get(deadLetter + "?full=true");
+    }
+
+    assertThat(get(deadLetter).required("history")).hasSize(200);
+    assertThat(get(deadLetter).required("moreHistory").asBoolean()).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void saysThatAFullListOfCommandsMayHaveOlderOnes() {
+    jdbc.sql("delete from provider_audit").update();
+    assertThat(get("/provider").required("moreOrders").asBoolean()).isFalse();
+
+    for (int i = 0; i <= 20; i++) {
+      post("/provider/resume", "{\"reason\":\"a drill\"}");
+    }
+
+    assertThat(get("/provider").required("orders")).hasSize(20);
+    assertThat(get("/provider").required("moreOrders").asBoolean()).isTrue();
+    jdbc.sql("delete from provider_audit").update();
+  }
+
+  @Test
   void listsFiltersAndCountsDeadLetters() {
     UUID event = rejected();
     String ofOrder =

@@ -49,7 +49,9 @@ import org.springframework.web.bind.annotation.RestController;
 class EmailController {
 
   @Schema(name = "EmailList")
-  record EmailList(List<EmailView> emails) {}
+  record EmailList(
+      List<EmailView> emails,
+      @Schema(description = "Whether the list is full, so that more may match") boolean more) {}
 
   private final RequestedEmails requested;
   private final RecordedEmails recorded;
@@ -124,7 +126,8 @@ class EmailController {
       fields.reject("key", "is required unless to or reference is given");
     }
     fields.requireValid();
-    return new EmailList(recorded.list(recipient, wantedKind, wantedKey, wantedReference));
+    List<EmailView> found = recorded.list(recipient, wantedKind, wantedKey, wantedReference);
+    return new EmailList(found, found.size() == RecordedEmails.MAX_LISTED);
   }
 
   private static String identifier(String typed) {

@@ -39,6 +39,7 @@ class RejectedReportController {
   record Listing(
       @Schema(description = "The number of all open reports") int open,
       @Schema(description = "The newest 100") List<RejectedReport> reports,
+      @Schema(description = "Whether the list is full, so that more may match") boolean more,
       WrongRecipients wrongRecipients) {}
 
   record MarkHandled(
@@ -64,9 +65,12 @@ class RejectedReportController {
       throw new InvalidRequest(
           List.of(new InvalidField("orderNumber", "must not contain NUL characters")));
     }
+    List<RejectedReport> found =
+        orderNumber == null ? reports.newest() : reports.ofNumber(TypedText.trimmed(orderNumber));
     return new Listing(
         reports.count(),
-        orderNumber == null ? reports.newest() : reports.ofNumber(TypedText.trimmed(orderNumber)),
+        found,
+        found.size() == RejectedReports.MAX_LISTED,
         reports.countWrongRecipients());
   }
 

@@ -36,7 +36,7 @@ public class RejectedReports {
   private static final Logger log = LoggerFactory.getLogger(RejectedReports.class);
 
   private static final int MAX_KEPT = 10_000;
-  private static final int MAX_LISTED = 100;
+  public static final int MAX_LISTED = 100;
   private static final Duration RETENTION = Duration.ofDays(30);
 
   /**

@@ -27,9 +27,12 @@ class Search {
   record Result(
       List<Match> matches,
       List<RejectedReport> rejectedReports,
+      @Schema(description = "Whether `rejectedReports` is full, so that more may match")
+          boolean moreRejectedReports,
       @Schema(description = "Whether more orders or emails match") boolean more,
       @Schema(description = "If an address has no match: those of its name at other domains")
           List<Match> otherDomains,
+      @Schema(description = "Whether more match at other domains") boolean moreOtherDomains,
       @Schema(description = "False unless requested, and while their indexes are being built")
           boolean partialAddresses) {}
 
@@ -69,11 +72,14 @@ class Search {
     if (partial && found.isEmpty()) {
       text.sameName().forEach(form -> otherDomains.addAll(byBeginning(Match.Field.ADDRESS, form)));
     }
+    List<RejectedReport> reports = rejected.search(text.text(), text.forms());
     return new Result(
         distinct(found).limit(MAX_MATCHES).toList(),
-        rejected.search(text.text(), text.forms()),
+        reports,
+        reports.size() == RejectedReports.MAX_LISTED,
         distinct(found).count() > MAX_MATCHES,
         distinct(otherDomains).limit(MAX_MATCHES).toList(),
+        distinct(otherDomains).count() > MAX_MATCHES,
         partial);
   }
 

@@ -131,7 +131,9 @@ class ExportIT {
           .containsExactlyInAnyOrderElementsOf(shop.inOutbox(orders.get(i), "eventId"));
     }
     String types = "select event_type from outbox_event where aggregate_id = ?";
-    assertThat(orders.stream().flatMap(it -> shop.sql().queryForList(types, String.class, it).stream()))
+    assertThat(
+            orders.stream()
+                .flatMap(it -> shop.sql().queryForList(types, String.class, it).stream()))
         .as("A new type of event needs a report in this test, and a row in ExportSql.ORDERS")
         .hasSameElementsAs(Event.types().filter(it -> !it.equals("EmailRequested")).toList());
   }

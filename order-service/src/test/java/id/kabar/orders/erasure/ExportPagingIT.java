@@ -84,7 +84,8 @@ class ExportPagingIT {
   }
 
   /** Reads all pages in one transaction, because PostgreSQL publishes its other counts late. */
-  private static long measure(String counter, Database database, String query, EmailAddress customer, int expected)
+  private static long measure(
+      String counter, Database database, String query, EmailAddress customer, int expected)
       throws SQLException {
     try (Connection connection = database.connect()) {
       connection.setAutoCommit(false);

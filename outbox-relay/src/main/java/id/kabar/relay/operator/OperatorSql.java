@@ -116,7 +116,7 @@ final class OperatorSql {
       from outbox_replay
       where :id::bigint is null or id = :id
       order by id desc
-      limit 100
+      limit :limit
       """;
 
   private OperatorSql() {}

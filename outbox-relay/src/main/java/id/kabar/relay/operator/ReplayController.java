@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -120,10 +121,17 @@ record ReplayController(Replays replays, OutboxMonitor monitor, ReplaySettings s
     return time;
   }
 
-  @Operation(operationId = "listReplays", summary = "List replays")
+  @Operation(
+      operationId = "listReplays",
+      summary = "List replays",
+      description =
+          "The header `Kabar-More` is true if the list is full, so that there may be older replays.")
   @GetMapping
-  List<Replays.Replay> list() {
-    return replays.list();
+  ResponseEntity<List<Replays.Replay>> list() {
+    List<Replays.Replay> latest = replays.list();
+    return ResponseEntity.ok()
+        .header("Kabar-More", String.valueOf(latest.size() == Replays.MAX_LISTED))
+        .body(latest);
   }
 
   @Operation(operationId = "getReplay", summary = "Get a replay")

@@ -19,6 +19,8 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class Replays {
 
+  static final int MAX_LISTED = 100;
+
   /**
    * A replay, running or finished.
    *
@@ -108,10 +110,18 @@ class Replays {
 
   /** The latest first. */
   List<Replay> list() {
-    return jdbc.sql(OperatorSql.REPLAYS).param("id", null).query(Replay.class).list();
+    return jdbc.sql(OperatorSql.REPLAYS)
+        .param("id", null)
+        .param("limit", MAX_LISTED)
+        .query(Replay.class)
+        .list();
   }
 
   Optional<Replay> find(long id) {
-    return jdbc.sql(OperatorSql.REPLAYS).param("id", id).query(Replay.class).optional();
+    return jdbc.sql(OperatorSql.REPLAYS)
+        .param("id", id)
+        .param("limit", 1)
+        .query(Replay.class)
+        .optional();
   }
 }

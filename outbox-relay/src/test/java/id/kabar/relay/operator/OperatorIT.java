@@ -256,6 +256,22 @@ class OperatorIT {
   }
 
   @Test
+  void headerSaysThatAFullListOfReplaysMayHaveOlderOnes() {
+    var few = http.get().uri(REPLAYS).retrieve().toEntity(JsonNode.class);
+    outbox.execute(
+        """
+        insert into outbox_replay (operator, reason, selected, events, per_second, finished_at)
+        select 'filler', 'a drill', 'all', 0, 1, now() from generate_series(1, 101)
+        """);
+    var many = http.get().uri(REPLAYS).retrieve().toEntity(JsonNode.class);
+    outbox.execute("delete from outbox_replay where operator = 'filler'");
+
+    assertThat(few.getHeaders().get("Kabar-More")).containsExactly("false");
+    assertThat(many.getHeaders().get("Kabar-More")).containsExactly("true");
+    assertThat(many.getBody()).hasSize(100);
+  }
+
+  @Test
   void replayWaitsWhileTheOutboxIsPausedAndCanBeCancelled() {
     UUID event = outbox.append("a");
     outbox.awaitPublished();

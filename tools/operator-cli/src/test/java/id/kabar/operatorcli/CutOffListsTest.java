@@ -26,20 +26,29 @@ class CutOffListsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          order a@example.com        | {'emails': #}                                  | 100 | latest 100 requested emails
-          order a@example.com        | {'otherRejectedReports': #}                    | 100 | latest 100 rejected reports
-          order R                    | {'emails': #}                                  | 100 | latest 100 requested emails
-          order R                    | {'rejectedReports': #}                         | 100 | latest 100 rejected reports
-          emails ani                 | {'rejectedReports': #}                         | 100 | 100 rejected reports
-          emails ani                 | {'otherDomains': #}                            | 20  | 20 matches at other domains
-          outbox replays             | #                                              | 100 | latest 100 replays
-          dead-letters show 1        | {'history': #}                                 | 200 | latest 200 actions
-          notifications status       | {'gate': 'OPEN', 'orders': #}                  | 20  | latest 20 commands
+          order a@example.com  | {'emails': #, 'moreEmails': %s}                        | latest requested emails
+          order a@example.com  | {'otherRejectedReports': #, 'moreRejectedReports': %s} | latest rejected reports
+          order R              | {'emails': #, 'moreEmails': %s}                        | latest requested emails
+          order R              | {'rejectedReports': #, 'moreRejectedReports': %s}      | latest rejected reports
+          emails ani           | {'rejectedReports': #, 'moreRejectedReports': %s}      | latest rejected reports
+          emails ani           | {'otherDomains': #, 'moreOtherDomains': %s}            | more matches at other domains
+          dead-letters show 1  | {'history': #, 'moreHistory': %s}                      | latest actions
+          notifications status | {'gate': 'OPEN', 'orders': #, 'moreOrders': %s}        | latest commands
           """)
-  void listThatFillsTheLimitSaysThatThereMayBeMore(
-      String command, String response, int limit, String notice) throws IOException {
-    assertThat(run(command, response, limit)).contains(notice, "There may be more");
-    assertThat(run(command, response, limit - 1)).doesNotContain("There may be more");
+  void serviceDecidesWhetherAListIsCutOff(String command, String response, String notice)
+      throws IOException {
+    assertThat(run(command, response.formatted(true), 2)).contains(notice);
+    assertThat(run(command, response.formatted(false), 200)).doesNotContain(notice);
+  }
+
+  @Test
+  void headerSaysWhetherTheReplaysAreCutOff() throws IOException {
+    try (var relay = new FakeDeployment("[{\"id\": 1}]")) {
+      relay.setHeader("Kabar-More", "true");
+      assertThat(relay.kabar("outbox", "replays").errors()).contains("latest replays");
+      relay.setHeader("Kabar-More", "false");
+      assertThat(relay.kabar("outbox", "replays").errors()).doesNotContain("latest replays");
+    }
   }
 
   @ParameterizedTest

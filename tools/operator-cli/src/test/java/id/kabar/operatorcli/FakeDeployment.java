@@ -15,6 +15,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
@@ -37,6 +38,7 @@ public final class FakeDeployment implements AutoCloseable {
       Map.of(NOT_FOUND, 404, BAD_REQUEST, 400, GATEWAY_TIMEOUT, 504);
 
   private final HttpServer server;
+  private final Map<String, String> headers = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
   /** Returns the same response to every request. */
@@ -49,6 +51,11 @@ public final class FakeDeployment implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", exchange -> respond(exchange, responses));
     server.start();
+  }
+
+  /** Sets a header of all later responses. */
+  public void setHeader(String name, String value) {
+    headers.put(name, value);
   }
 
   public CommandRun kabar(String... words) {
@@ -91,6 +98,7 @@ public final class FakeDeployment implements AutoCloseable {
         return;
       }
       byte[] bytes = response.getBytes(UTF_8);
+      headers.forEach(exchange.getResponseHeaders()::set);
       exchange.sendResponseHeaders(STATUSES.getOrDefault(response, 200), bytes.length);
       exchange.getResponseBody().write(bytes);
     }

@@ -10,14 +10,14 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RejectedReport;
+import id.kabar.notification.orderservice.RejectedReports;
 import id.kabar.notification.orderservice.RequestedEmail;
 import id.kabar.notification.web.MaskedAddress;
 import id.kabar.notification.web.Problems;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -88,13 +88,19 @@ class OrderSearch {
    * @param rejectedReports of an order number that has no order, because its payment was rejected
    * @param otherRejectedReports those with the address, or with the number as an email's reference
    * @param moreOrders whether the address also has older orders
+   * @param moreEmails whether older emails may match too
+   * @param moreRejectedReports whether either list of reports may be incomplete
    */
   record FoundOrders(
       List<FoundOrder> orders,
       List<FoundEmail> emails,
       List<RejectedReport> rejectedReports,
       List<RejectedReport> otherRejectedReports,
-      boolean moreOrders) {}
+      boolean moreOrders,
+      boolean moreEmails,
+      boolean moreRejectedReports) {}
+
+  private record Reports(List<RejectedReport> list, boolean more) {}
 
   private final OrderService orders;
   private final OrderDirectory directory;
@@ -115,33 +121,46 @@ class OrderSearch {
       throw Problems.badRequest(
           "Specify one of the parameters customer, orderNumber and key; key may accompany either of the others.");
     }
-    Set<RequestedEmail> emails =
-        new LinkedHashSet<>(key.isEmpty() ? List.of() : orders.emailsByKey(key));
+    List<OrderService.Emails> lists = new ArrayList<>();
+    if (!key.isEmpty()) {
+      lists.add(orders.emailsByKey(key));
+    }
     List<Order> found = List.of();
     List<RejectedReport> rejected = List.of();
     List<RejectedReport> others = List.of();
     boolean moreOrders = false;
+    boolean moreReports = false;
     try {
       if (!address.isEmpty()) {
-        others = rejectedReports(address);
+        Reports reports = rejectedReports(address);
+        others = reports.list();
+        moreReports = reports.more();
         OrderService.Orders latest = ordersOf(address);
         found = latest.orders();
         moreOrders = latest.next() != null;
-        emails.addAll(orders.emailsTo(address));
+        lists.add(orders.emailsTo(address));
       } else if (!orderNumber.isEmpty()) {
-        emails.addAll(orders.emailsByReference(orderNumber));
+        lists.add(orders.emailsByReference(orderNumber));
+        Reports reports = rejectedReports(orderNumber);
         others =
-            rejectedReports(orderNumber).stream()
-                .filter(it -> orderNumber.equals(it.emailReference()))
-                .toList();
+            reports.list().stream().filter(it -> orderNumber.equals(it.emailReference())).toList();
+        // Exact matches come first, so they are complete if any other report is listed.
+        moreReports = reports.more() && others.size() == reports.list().size();
         found = orders.ordersByNumber(orderNumber);
-        rejected = found.isEmpty() ? orders.rejectedReports(orderNumber).reports() : List.of();
+        if (found.isEmpty()) {
+          RejectedReports ofNumber = orders.rejectedReports(orderNumber);
+          rejected = ofNumber.reports();
+          moreReports |= ofNumber.more();
+        }
       }
     } catch (InputRejected invalid) {
-      if (emails.isEmpty() && others.isEmpty()) { // otherwise it was a key or a rejected address
+      // If anything was found, the text was a key or a rejected address.
+      if (lists.stream().allMatch(it -> it.emails().isEmpty()) && others.isEmpty()) {
         throw invalid;
       }
     }
+    List<RequestedEmail> emails =
+        lists.stream().flatMap(it -> it.emails().stream()).distinct().toList();
     var latest =
         rows.of(
             emails.stream()
@@ -157,15 +176,18 @@ class OrderSearch {
             .toList(),
         rejected,
         others,
-        moreOrders);
+        moreOrders,
+        lists.stream().anyMatch(OrderService.Emails::more),
+        moreReports);
   }
 
-  private List<RejectedReport> rejectedReports(String text) {
+  private Reports rejectedReports(String text) {
     try {
-      return directory.search(text, false).rejectedReports();
+      OrderDirectory.Matches found = directory.search(text, false);
+      return new Reports(found.rejectedReports(), found.moreRejectedReports());
     } catch (OrderServiceException e) {
       if (e.status() == 400) { // no report has such a text
-        return List.of();
+        return new Reports(List.of(), false);
       }
       throw new OrderLookupFailed(e.getMessage(), false);
     }

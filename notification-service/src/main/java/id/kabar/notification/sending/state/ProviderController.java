@@ -45,6 +45,7 @@ record ProviderController(
    * @param refused waiting emails that are retried after a shared refusal
    * @param orderServiceFailure why this instance's latest request to order-service failed
    * @param failures why reconciliation, or this instance's listeners or send loop, keep failing
+   * @param moreCommands whether that list is full, so that there may be older commands
    */
   record ProviderStatus(
       String provider,
@@ -60,7 +61,8 @@ record ProviderController(
       @Nullable FallbackStatus fallback,
       @Nullable String orderServiceFailure,
       List<String> failures,
-      @JsonProperty("orders") List<ProviderCommand> commands) {}
+      @JsonProperty("orders") List<ProviderCommand> commands,
+      @JsonProperty("moreOrders") boolean moreCommands) {}
 
   /** The fallback provider as this instance sees it. */
   record FallbackStatus(String name, boolean active, @Nullable String lastFailure) {}
@@ -76,6 +78,7 @@ record ProviderController(
     Backlog backlog = inbox.backlog();
     boolean givingUp = routes.isGivingUp();
     boolean verifyingLedger = ledger.state() == LedgerState.UNVERIFIED;
+    List<ProviderCommand> commands = table.commands();
     return new ProviderStatus(
         providers.primary().name(),
         status,
@@ -96,7 +99,8 @@ record ProviderController(
             .orElse(null),
         orderService.failure().orElse(null),
         LoopHealth.failuresOf(loops),
-        table.commands());
+        commands,
+        commands.size() == ProviderTable.MAX_COMMANDS);
   }
 
   @Operation(summary = "Check the provider logins without sending")

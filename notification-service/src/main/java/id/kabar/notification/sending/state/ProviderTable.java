@@ -60,8 +60,11 @@ class ProviderTable {
   private static final String AUDIT =
       "insert into provider_audit (operator, manual, reason) values (?, ?, ?)";
 
+  static final int MAX_COMMANDS = 20;
+
   private static final String COMMANDS =
-      "select at, operator, manual, reason from provider_audit order by id desc limit 20";
+      "select at, operator, manual, reason from provider_audit order by id desc limit "
+          + MAX_COMMANDS;
 
   private final JdbcClient jdbc;
   private final TransactionOperations transaction;

@@ -77,7 +77,7 @@ class FailureConditionsTest {
     assertThat(
             conditions.ofReports(
                 new RejectedReports(
-                    reports, List.of(), new WrongRecipients(wrong, wrong, 0, null))))
+                    reports, List.of(), false, new WrongRecipients(wrong, wrong, 0, null))))
         .isEqualTo(
             Optional.ofNullable(holds)
                 .map(it -> new Observation(Alert.REPORTS_REJECTED, it, detail)));

@@ -96,6 +96,24 @@ class OrderHistoryIT extends RunningService {
     assertThat(operator().call("GET", "/orders/x", null).status()).isEqualTo(400);
   }
 
+  /** For any other address, order-service responds as 0.12.0 does, without these fields. */
+  @Test
+  void searchesSayWhichListsOrderServiceHasCutOff() {
+    ORDERS.cutsOffListsOf("busy@example.com");
+
+    for (String name : List.of("busy", "quiet")) {
+      JsonNode orders = get("/orders?customer=" + name + "@example.com");
+      JsonNode search = get("/search?q=" + name + "@example.com");
+      assertThat(
+              List.of(
+                  orders.required("moreEmails").asBoolean(),
+                  orders.required("moreRejectedReports").asBoolean(),
+                  search.required("moreRejectedReports").asBoolean(),
+                  search.required("moreOtherDomains").asBoolean()))
+          .containsOnly(name.equals("busy"));
+    }
+  }
+
   @Test
   void ordersAreFoundByTheCustomersAddress() {
     UUID order = ORDERS.paid();

@@ -296,7 +296,7 @@ public final class DeadLetters implements Callable<Integer> {
           boolean full) {
     call.list(
         PATH + "/" + id + (full ? "?full=true" : ""),
-        it -> CutOff.atLimit(it.path("history"), 200, "actions"));
+        it -> CutOff.ifMore(it, "moreHistory", "actions"));
   }
 
   @Command(description = "List replay jobs, newest first, or show one.")

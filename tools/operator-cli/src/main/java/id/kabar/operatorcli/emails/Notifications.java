@@ -129,7 +129,7 @@ public final class Notifications {
     JsonNode orders = provider.path("orders");
     if (!orders.isEmpty()) {
       Table.of(orders).print();
-      CutOff.atLimit(orders, 20, "commands");
+      CutOff.ifMore(provider, "moreOrders", "commands");
     }
   }
 

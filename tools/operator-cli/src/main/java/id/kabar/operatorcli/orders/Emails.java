@@ -98,7 +98,7 @@ public final class Emails implements Runnable {
       Terminal.info("Only whole addresses were compared.");
     }
     printRemarks(found);
-    CutOff.atLimit(found.path("rejectedReports"), 100, "rejected reports");
+    CutOff.ifMore(found, "moreRejectedReports", "rejected reports");
   }
 
   private static void print(JsonNode page) {

@@ -26,8 +26,8 @@ final class Matches {
         + section(
             "The same name at other domains, possibly another person's:",
             found.path("otherDomains"))
-        + (found.path("otherDomains").size() >= 20
-            ? "\nOnly 20 matches at other domains are shown. There may be more."
+        + (found.path("moreOtherDomains").asBoolean(false)
+            ? "\nThere are more matches at other domains."
             : "");
   }
 

@@ -59,9 +59,8 @@ final class OrderSearch {
       Terminal.note(
           "Only the latest orders are shown. `./kabar export --address ADDRESS` has all.");
     }
-    CutOff.atLimit(found.path("emails"), 100, "requested emails");
-    CutOff.atLimit(found.path("rejectedReports"), 100, "rejected reports");
-    CutOff.atLimit(found.path("otherRejectedReports"), 100, "rejected reports");
+    CutOff.ifMore(found, "moreEmails", "requested emails");
+    CutOff.ifMore(found, "moreRejectedReports", "rejected reports");
     return found;
   }
 

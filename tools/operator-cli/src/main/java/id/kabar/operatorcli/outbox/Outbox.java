@@ -1,9 +1,13 @@
 package id.kabar.operatorcli.outbox;
 
+import id.kabar.operatorcli.deployment.Deployment;
+import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.CutOff;
+import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
 import id.kabar.operatorcli.request.RequiredReason;
+import id.kabar.serviceclient.ServiceClient;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
@@ -111,7 +115,16 @@ public final class Outbox {
 
   @Command(description = "List recent replays and their progress.")
   void replays(@Mixin OperatorCall call) {
-    call.list("/outbox/replays", it -> CutOff.atLimit(it, 100, "replays"));
+    try (Deployment deployment = call.deployment()) {
+      ServiceClient relay = deployment.operator(OperatorApi.OUTBOX_RELAY);
+      ServiceClient.Response response = relay.call("GET", "/outbox/replays", null).orFail();
+      call.print(
+          response.json(),
+          replays -> {
+            Table.print(replays);
+            CutOff.ifMore(response.headers().allValues("Kabar-More").contains("true"), "replays");
+          });
+    }
   }
 
   @Command(description = "Cancel the rest of a replay.")

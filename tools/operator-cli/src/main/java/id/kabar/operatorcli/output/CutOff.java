@@ -7,10 +7,14 @@ public final class CutOff {
 
   private CutOff() {}
 
-  /** For a list that a service ends at this length without saying so. */
-  public static void atLimit(JsonNode list, int limit, String entries) {
-    if (list.size() >= limit) {
-      Terminal.note("Only the latest %s %s are shown. There may be more.", limit, entries);
+  /** For a response with a field that says whether there may be more entries. */
+  public static void ifMore(JsonNode response, String field, String entries) {
+    ifMore(response.path(field).asBoolean(false), entries);
+  }
+
+  public static void ifMore(boolean more, String entries) {
+    if (more) {
+      Terminal.note("Only the latest %s are shown. There may be more.", entries);
     }
   }
 

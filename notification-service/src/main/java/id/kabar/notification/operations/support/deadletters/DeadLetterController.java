@@ -100,6 +100,7 @@ class DeadLetterController {
    *
    * @param payload masked unless {@code full} was requested
    * @param headers only if {@code full} was requested
+   * @param moreHistory whether the history is full, so that there may be older actions
    * @param obstacle what a replay would be refused for; null if nothing
    */
   record Whole(
@@ -109,6 +110,7 @@ class DeadLetterController {
       @Nullable Map<String, String> headers,
       List<DeadLetter.Attempt> attempts,
       List<DeadLetter.Action> history,
+      boolean moreHistory,
       @Nullable Obstacle obstacle) {}
 
   @Operation(operationId = "getDeadLetter", summary = "Get a dead letter")
@@ -125,13 +127,15 @@ class DeadLetterController {
     }
     DeadLetterContent content = queries.content(id);
     Refusal refusal = deadLetter.refusal();
+    List<DeadLetter.Action> history = queries.actions(id);
     return new Whole(
         summaries.of(List.of(deadLetter), Problems.maySeeCustomerData(request)).getFirst(),
         full ? content.whole() : content.masked(),
         content.payload() == null ? 0 : content.payload().length,
         full ? content.headersAsText() : null,
         queries.attempts(id),
-        queries.actions(id),
+        history,
+        history.size() == DeadLetterQueries.MAX_ACTIONS,
         refusal == null
             ? null
             : new Obstacle(refusal, refusal.explanation(), refusal.yieldsToForce()));

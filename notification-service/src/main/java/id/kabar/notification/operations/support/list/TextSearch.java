@@ -44,8 +44,10 @@ class TextSearch {
   record SearchResult(
       List<SearchMatch> matches,
       List<OpenReport> rejectedReports,
+      boolean moreRejectedReports,
       boolean more,
       List<SearchMatch> otherDomains,
+      boolean moreOtherDomains,
       boolean partialAddresses) {}
 
   /**
@@ -120,8 +122,10 @@ class TextSearch {
     return new SearchResult(
         describe(found.matches(), customerData),
         found.rejectedReports().stream().map(OpenReport::of).toList(),
+        found.moreRejectedReports(),
         found.more(),
         describe(found.otherDomains(), customerData),
+        found.moreOtherDomains(),
         found.partialAddresses());
   }
 
