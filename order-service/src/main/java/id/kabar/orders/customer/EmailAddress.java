@@ -4,18 +4,15 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.TypedText;
+import id.kabar.support.addresses.MailboxAddress;
 import id.kabar.support.addresses.StoredAddress;
-import java.net.IDN;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
-import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One address without a display name. {@link #toString()} hides it, which keeps it out of logs. */
 public record EmailAddress(@JsonValue String value) {
@@ -30,9 +27,6 @@ public record EmailAddress(@JsonValue String value) {
   private static final int MAX_LOCAL_BYTES = 64;
   private static final String NOT_IN_LOCAL_PART = "@,;:<>()[]\\";
 
-  // Domains in scripts that are younger than the JDK's tables are domains too.
-  private static final int IDNA = IDN.USE_STD3_ASCII_RULES | IDN.ALLOW_UNASSIGNED;
-
   // The dots that IDNA reads as label separators and nobody else does.
   private static final Pattern FOREIGN_DOT = Pattern.compile("[\u3002\uff0e\uff61]");
 
@@ -40,7 +34,6 @@ public record EmailAddress(@JsonValue String value) {
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{C}]");
 
   private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\u201c-\u201f]");
-  private static final Pattern QUOTED = Pattern.compile("\"[^\"]+\"");
 
   private static final Pattern DOMAIN =
       Pattern.compile("(?=.{4,253}$)([^.]+\\.)+(?!\\d+$)[^.]{2,}");
@@ -53,8 +46,8 @@ public record EmailAddress(@JsonValue String value) {
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static EmailAddress read(String typed) {
     EmailAddress address = readWellFormed(typed).withNormalizedDomain();
-    requireDomain(address.domain()); // normalizing can add characters that no domain has
-    requireDeliverable(address.localPart());
+    requireDomain(address.parts().domain()); // normalizing can add characters that no domain has
+    requireDeliverable(address.parts());
     if (isTooLong(address.value()) || isTooLong(address.forMailServers().value())) {
       throw new InvalidValue(
           "must be at most " + MAX_BYTES + " bytes long, its domain in Punycode");
@@ -111,7 +104,8 @@ public record EmailAddress(@JsonValue String value) {
    * A letter has several forms, such as full-width ones. One is stored, so that search finds it.
    */
   private EmailAddress withNormalizedDomain() {
-    return new EmailAddress(localPart() + "@" + Normalizer.normalize(domain(), Form.NFKC));
+    String domain = Normalizer.normalize(parts().domain(), Form.NFKC);
+    return new EmailAddress(parts().localPart() + "@" + domain);
   }
 
   /**
@@ -119,14 +113,14 @@ public record EmailAddress(@JsonValue String value) {
    * ends in a dot in quotes.
    */
   public EmailAddress forMailServers() {
-    String local = localPart();
+    String local = parts().localPart();
     return new EmailAddress(
-        (local.endsWith(".") ? '"' + local + '"' : local) + "@" + ascii(domain()));
+        (local.endsWith(".") ? '"' + local + '"' : local) + "@" + parts().asciiDomain());
   }
 
   /** The normalized form, which all spellings of one mailbox share. */
   public String mailbox() {
-    return StoredAddress.fold(unquoted(localPart()) + "@" + ascii(domain()));
+    return parts().normalized();
   }
 
   public boolean isSameMailbox(EmailAddress other) {
@@ -149,27 +143,14 @@ public record EmailAddress(@JsonValue String value) {
 
   /** The address in lower case, with and without quotes and Punycode. */
   public Set<String> spellings() {
-    String name = unquoted(localPart());
-    List<String> names = name.contains("\"") ? List.of(name) : List.of(name, '"' + name + '"');
-    String ascii = ascii(domain());
-    return Stream.of(domain(), ascii, IDN.toUnicode(ascii, IDNA))
-        .flatMap(domain -> names.stream().map(each -> each + "@" + domain))
+    return parts().spellings().stream()
         .filter(spelling -> !isTooLong(spelling))
         .map(spelling -> spelling.toLowerCase(Locale.ROOT))
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private String localPart() {
-    return value.substring(0, value.lastIndexOf('@'));
-  }
-
-  private String domain() {
-    return value.substring(value.lastIndexOf('@') + 1);
-  }
-
-  /** Removes only one enclosing pair of quotes: o"neil and oneil are different customers. */
-  private static String unquoted(String local) {
-    return QUOTED.matcher(local).matches() ? local.substring(1, local.length() - 1) : local;
+  MailboxAddress parts() {
+    return MailboxAddress.of(value);
   }
 
   private static InvalidValue notPlain() {
@@ -191,12 +172,16 @@ public record EmailAddress(@JsonValue String value) {
     }
   }
 
-  private static void requireDeliverable(String local) {
-    if (unquoted(local).contains("\"")) {
+  private static void requireDeliverable(MailboxAddress address) {
+    if (address.isQuoted()) {
+      return;
+    }
+    String local = address.localPart();
+    if (local.contains("\"")) {
       throw notPlain();
     }
     // Mailboxes of some Japanese carriers are called so; a dot at the end alone does no harm.
-    if (!QUOTED.matcher(local).matches() && (local.startsWith(".") || local.contains(".."))) {
+    if (local.startsWith(".") || local.contains("..")) {
       throw new InvalidValue(
           "must not have a dot at its start, or two in a row, before the @; if the mailbox is"
               + " spelled that way, put that part in quotes: \"ani..wijaya\"@example.com");
@@ -206,30 +191,9 @@ public record EmailAddress(@JsonValue String value) {
   /** Names in any script, as long as IDNA can spell them for the mail servers. */
   private static void requireDomain(String domain) {
     if (FOREIGN_DOT.matcher(domain).find()
-        || punycode(domain).filter(DOMAIN.asMatchPredicate()).isEmpty()) {
+        || MailboxAddress.punycode(domain).filter(DOMAIN.asMatchPredicate()).isEmpty()) {
       throw new InvalidValue("must end in the domain of its mailbox, such as example.com");
     }
-  }
-
-  private static Optional<String> punycode(String domain) {
-    try {
-      return Optional.of(IDN.toASCII(domain, IDNA));
-    } catch (IllegalArgumentException notADomain) {
-      return Optional.empty();
-    }
-  }
-
-  /**
-   * In Punycode, except for the few domains that the JDK's older IDNA would turn into somebody
-   * else's: stra\u00dfe.example is not strasse.example.
-   */
-  private static String ascii(String domain) {
-    if (domain.chars().allMatch(c -> c < 0x80)) {
-      return domain;
-    }
-    String ascii = punycode(domain).orElse(domain);
-    String same = Normalizer.normalize(domain, Form.NFKC).toLowerCase(Locale.ROOT);
-    return IDN.toUnicode(ascii, IDNA).toLowerCase(Locale.ROOT).equals(same) ? ascii : domain;
   }
 
   @Override

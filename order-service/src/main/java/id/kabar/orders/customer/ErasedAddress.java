@@ -2,7 +2,7 @@ package id.kabar.orders.customer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.support.digest.Sha256;
+import id.kabar.support.digest.AddressDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,10 +22,8 @@ public record ErasedAddress(String digest, List<UUID> eventIds) {
           "[0-9a-f]{64}((\\.[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}){3})?"
               + Pattern.quote(DOMAIN));
 
-  /** The salt keeps the digests of one address in two orders from being linked. */
   public static ErasedAddress of(EmailAddress address, String salt, List<UUID> eventIds) {
-    return new ErasedAddress(
-        Sha256.hex((salt + "\n" + address.mailbox()).getBytes(UTF_8)), eventIds);
+    return new ErasedAddress(AddressDigest.of(address.parts(), salt), eventIds);
   }
 
   /** Returns nothing for an ordinary address. */

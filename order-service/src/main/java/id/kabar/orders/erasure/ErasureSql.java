@@ -22,7 +22,7 @@ final class ErasureSql {
   static final String UNEXPIRED_ORDERS =
       "select id::uuid from (" + ORDERS_OF + ") found where :all or customer_email ~ :pattern";
 
-  /** Computes the digest of ErasedAddress here, so that only the matches leave the database. */
+  /** Repeats AddressDigest, so that only the matches leave the database. A test compares them. */
   static final String EXPIRED_ORDERS =
       """
       select id, order_number, id || order_event_ids(id) as ids,

@@ -279,6 +279,28 @@ class PersonalDataExpiryIT {
     assertThat(erase("private@example.com").text("orders")).as("a repeat").isEqualTo("0");
   }
 
+  /** The expiry computes the digest in Java, and the erasure computes it in SQL. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ani.@example.com    | "ani."@example.com
+          "ani"@example.com   | Ani@example.com
+          ani.@bücher.example | "ANI."@xn--bcher-kva.example
+          ani@straße.example  | ani@Straße.example
+          """)
+  void erasureComputesTheDigestThatTheExpiryHasStored(String stored, String typed) {
+    String report = "{\"orderNumber\": \"Nº 1\", \"customerEmail\": \"%s\", \"totalAmount\": 9}";
+    String id = shop.post("/payments", report.formatted(stored.replace("\"", "\\\""))).text("id");
+    expireAfter(366);
+    assertThat(addressOf(id)).isEqualTo(EXPIRED);
+
+    erase(typed.replace("\"", "\\\""));
+
+    assertThat(addressOf(id)).isEqualTo(ERASED);
+  }
+
   @ParameterizedTest
   @CsvSource({"true, private", "true, right", "false, private"})
   void expiredOrderWithSeveralAddressesOnlyFormerlyHadEach(boolean correctedFirst, String name) {

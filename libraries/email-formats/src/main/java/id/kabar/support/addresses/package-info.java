@@ -1,4 +1,4 @@
-/** Finds a customer's address in stored data, and masks addresses in free text. */
+/** Normalizes an address, finds it in stored data, and masks addresses in free text. */
 @NullMarked
 package id.kabar.support.addresses;
 

@@ -1,7 +1,5 @@
 package id.kabar.notification.operations.erasure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.CorrectedOrderTasks;
 import id.kabar.notification.orderservice.CorrectedOrderTasks.FormerAddress;
@@ -11,9 +9,10 @@ import id.kabar.notification.orderservice.Listing;
 import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.PayloadPages;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.addresses.MailboxAddress;
 import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.SqlFile;
-import id.kabar.support.digest.Sha256;
+import id.kabar.support.digest.AddressDigest;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -164,17 +163,17 @@ class Erasures {
     };
   }
 
-  /** The digest is that of order-service's ErasedAddress. */
   private static <K> Consumer<Stored<K>> remover(
       FormerAddress former, BiConsumer<K, byte[]> replace) {
     return row -> {
-      String to = String.valueOf(StoredEvent.of(row.payload()).text("customerEmail"));
-      if (former
-          .digest()
-          .startsWith(
-              Sha256.hex((former.salt() + "\n" + StoredAddress.fold(to)).getBytes(UTF_8)))) {
+      String recipient = StoredEvent.of(row.payload()).text("customerEmail");
+      if (recipient == null || !recipient.contains("@")) {
+        return;
+      }
+      MailboxAddress to = MailboxAddress.of(recipient);
+      if (former.digest().startsWith(AddressDigest.of(to, former.salt().toString()))) {
         var customer =
-            new ErasedCustomer(new StoredAddress(List.of(to)), Set.of(), former.keptIds());
+            new ErasedCustomer(new StoredAddress(to.spellings()), Set.of(), former.keptIds());
         eraser(customer, replace, _ -> {}).accept(row); // the person's later orders stay
       }
     };

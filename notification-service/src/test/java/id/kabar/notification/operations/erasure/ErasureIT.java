@@ -25,6 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Erasure of a customer's data. */
 @Tag("sql")
@@ -298,11 +300,7 @@ class ErasureIT extends RunningService {
     awaitWaiting(waiting);
     awaitWaiting(later);
     ORDERS.corrected(order, "right@example.com");
-    UUID salt = UUID.randomUUID();
-    ORDERS.lists(
-        "erasedFormerAddresses",
-        "{\"salt\":\"%s\",\"digest\":\"%s@kabar.invalid\",\"keptIds\":[\"%s\"]}"
-            .formatted(salt, Sha256.hex((salt + "\n" + address).getBytes(UTF_8)), order));
+    listErasedFormerAddress(address);
 
     GivenErasures.reapply(service);
 
@@ -316,6 +314,46 @@ class ErasureIT extends RunningService {
     activateSending();
     awaitSent(waiting);
     awaitSent(later);
+  }
+
+  /** The digest is of the normalized mailbox, but an event spells it for the mail servers. */
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "NAME."@example.com        | NAME.@example.com          | NAME.@example.com
+          "NAME"@example.com         | NAME@example.com           | NAME@example.com
+          NAME@xn--bcher-kva.example | NAME@xn--bcher-kva.example | NAME@bücher.example
+          NAME@Bücher.example        | NAME@xn--bcher-kva.example | NAME@xn--bcher-kva.example
+          """)
+  void repeatedErasureOfAFormerAddressFindsEverySpelling(
+      String inEvent, String mailbox, String inData) {
+    String name = "gone-" + UUID.randomUUID();
+    suspendSending();
+    ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(OrderPaidRecords.json(event, order));
+    json.put("customerEmail", inEvent.replace("NAME", name));
+    json.putObject("data").put("contact", inData.replace("NAME", name));
+    records().value(order.toString(), json.toString(), "id.kabar.OrderPaid.v1");
+    awaitWaiting(event);
+    assertThat(database.columnsWith(name)).contains("inbox.payload");
+    ORDERS.corrected(order, "right@example.com");
+    listErasedFormerAddress(mailbox.replace("NAME", name));
+
+    GivenErasures.reapply(service);
+
+    assertThat(database.columnsWith(name)).isEmpty();
+    activateSending();
+    awaitSent(event);
+  }
+
+  private void listErasedFormerAddress(String mailbox) {
+    UUID salt = UUID.randomUUID();
+    ORDERS.lists(
+        "erasedFormerAddresses",
+        "{\"salt\":\"%s\",\"digest\":\"%s@kabar.invalid\",\"keptIds\":[\"%s\"]}"
+            .formatted(salt, Sha256.hex((salt + "\n" + mailbox).getBytes(UTF_8)), order));
   }
 
   @Test
