@@ -36,6 +36,18 @@ final class ErasureSql {
       order by created_at
       """;
 
+  /**
+   * When the order {@code o} was cancelled; null if it was not, or was reopened since. A test
+   * compares this with {@code OrderChanges.cancelledAt}.
+   */
+  static final String CANCELLED_AT =
+      """
+      (select case when type = 'CANCELLED' then coalesce(reported_at, recorded_at) end
+       from order_change
+       where order_id = o.id and type in ('CANCELLED', 'REOPENED')
+       order by position desc limit 1)
+      """;
+
   /** Unpaid or unshipped, unless it is cancelled, fully refunded or expired. */
   static final String UNFINISHED_ORDERS =
       """
@@ -45,12 +57,10 @@ final class ErasureSql {
         and (status = 'PENDING' or status = 'PAID'
           and refunded_amount < greatest(total_amount, 1)
           and not exists (select from shipment where order_id = o.id)
-          and 'CANCELLED' is distinct from (
-            select type from order_change
-            where order_id = o.id and type in ('CANCELLED', 'REOPENED')
-            order by position desc limit 1))
+          and %s is null)
       order by created_at
-      """;
+      """
+          .formatted(CANCELLED_AT);
 
   /** The identifiers that are never erased and may contain an address. */
   static final String KEYS =

@@ -62,10 +62,11 @@ final class ExportSql {
       then json_build_object(
         'orderNumber', coalesce(order_number, id::text), 'brand', brand, 'status', lower(status),
         'createdAt', o.created_at, 'paidAt', paid_at,
-        'cancelledAt', (
-          select case when type = 'CANCELLED' then coalesce(reported_at, recorded_at) end from order_change
-          where order_id = o.id and type in ('CANCELLED', 'REOPENED') order by position desc limit 1),
-        'customerEmail', customer_email, 'customerName', customer_name, 'language', customer_locale,
+        'cancelledAt',
+      """
+          + ErasureSql.CANCELLED_AT
+          + """
+        , 'customerEmail', customer_email, 'customerName', customer_name, 'language', customer_locale,
         'addressCorrectedAt', array(select corrected_at from address_correction where order_id = o.id order by 1),
         'currency', currency, 'totalAmount', total_amount, 'shippingAmount', shipping_amount, 'taxAmount', tax_amount,
         'taxIncluded', tax_included, 'discountAmount', discount_amount, 'roundingAmount', rounding_amount,

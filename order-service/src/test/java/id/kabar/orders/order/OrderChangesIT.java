@@ -6,7 +6,9 @@ import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.order.history.OrderEvents;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -94,6 +96,34 @@ class OrderChangesIT {
         .isEqualTo(inOutbox("lag(id) over (order by position)"));
     assertThat(activity().get("events").valueStream().map(it -> it.get("eventId").asString()))
         .isEqualTo(inOutbox("id"));
+  }
+
+  /** The order applies the rule in Java. The export and the erasure apply it in SQL. */
+  @ParameterizedTest
+  @CsvSource({
+    "pay:10, false",
+    "place:10 cancelById, true",
+    "pay:10@1 cancel@2 cancel@3 place:15@4, true",
+    "pay:10@2 cancel@1, false",
+    "place:10 cancel@2 pay:10@3, false",
+    "place:10 cancel@2 pay:10@3 cancel@4, true"
+  })
+  void orderExportAndErasureAgreeOnTheCancellation(String reports, boolean cancelled) {
+    reportAll(reports);
+    String request = "{\"address\": \"" + number + "@example.com\"%s}";
+
+    Response export =
+        shop.post("/erasures/export", request.formatted(", \"list\": \"orders\""), Shop.operator());
+    Response preview = shop.post("/erasures/preview", request.formatted(""), Shop.operator());
+
+    Optional<Instant> ofOrder = cancelledAt(shop.get("/orders/" + id()).json());
+    assertThat(ofOrder.isPresent()).isEqualTo(cancelled);
+    assertThat(cancelledAt(export.json().requiredAt("/entries/0"))).isEqualTo(ofOrder);
+    assertThat(preview.json().required("unfinished")).hasSize(cancelled ? 0 : 1);
+  }
+
+  private static Optional<Instant> cancelledAt(JsonNode order) {
+    return Optional.ofNullable(order.path("cancelledAt").stringValue(null)).map(Instant::parse);
   }
 
   @Test
