@@ -120,7 +120,11 @@ public record EmailFacts(
 
   /** Whether it goes to the address of an order's customer, so that a correction applies to it. */
   public boolean isForCustomer() {
-    return event != null && !isCopy() && event.isForCustomer() && !isRedirected();
+    return event != null && event.isForCustomer() && followsItsEvent();
+  }
+
+  private boolean followsItsEvent() {
+    return !isCopy() && !isRedirected();
   }
 
   /** Whether it repeats an email of an order's customer at another address. */
@@ -284,14 +288,22 @@ public record EmailFacts(
 
   /** Whether the order's address was corrected after the last attempt had ended. */
   public boolean wasCorrectedSince() {
-    if (stored == null) {
+    return event != null && event.isForCustomer() && endedBeforeAnyOf(corrections());
+  }
+
+  /**
+   * The same for a list, which has no events. The caller must know that the email's event is for
+   * the order's customer.
+   */
+  public boolean endedBeforeAnyOf(List<Instant> corrections) {
+    if (stored == null || !followsItsEvent()) {
       return false;
     }
     Instant attempted =
         requireNonNullElse(
             stored.sentAt(),
             deadLetter().map(DeadLetter::lastFailedAt).orElse(stored.receivedAt()));
-    return wasCorrectedAfter(attempted);
+    return corrections.stream().anyMatch(attempted::isBefore);
   }
 
   public boolean wasCorrectedAfter(Instant time) {
@@ -318,9 +330,11 @@ public record EmailFacts(
   }
 
   private boolean hasCorrectionBetween(Instant start, Instant end) {
-    return activity.corrections().stream()
-        .map(OrderActivity.Correction::correctedAt)
-        .anyMatch(at -> at.isAfter(start) && at.isBefore(end));
+    return corrections().stream().anyMatch(at -> at.isAfter(start) && at.isBefore(end));
+  }
+
+  private List<Instant> corrections() {
+    return activity.corrections().stream().map(OrderActivity.Correction::correctedAt).toList();
   }
 
   public boolean isRedirected() {

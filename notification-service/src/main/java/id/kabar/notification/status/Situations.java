@@ -2,14 +2,17 @@ package id.kabar.notification.status;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.OrderActivity;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -42,6 +45,17 @@ public class Situations {
                         each.nextActor(),
                         each.discardedRejection().isPresent()),
                 (first, _) -> first));
+  }
+
+  /** Returns the emails that {@linkplain EmailFacts#endedBeforeAnyOf ended before} a correction. */
+  public Set<UUID> endedBefore(Map<UUID, List<Instant>> correctionsOfEmail) {
+    if (correctionsOfEmail.values().stream().allMatch(List::isEmpty)) {
+      return Set.of();
+    }
+    return facts(correctionsOfEmail.keySet()).stream()
+        .filter(it -> it.endedBeforeAnyOf(correctionsOfEmail.getOrDefault(it.id(), List.of())))
+        .map(it -> requireNonNull(it.id()))
+        .collect(toSet());
   }
 
   /** The stored ones of these emails, without their events. */

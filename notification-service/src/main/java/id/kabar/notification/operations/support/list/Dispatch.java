@@ -2,10 +2,13 @@ package id.kabar.notification.operations.support.list;
 
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
+import id.kabar.notification.orderservice.OrderDirectory.FormerAddress;
 import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
+import id.kabar.notification.orderservice.OrderDirectory.Recipients;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.web.MaskedAddress;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param originalId the event whose content it has
  * @param resentTo the masked recipient of a resend, unless it is known to follow its event
  * @param addressedAt when it was sent or last attempted; null if it is still to be sent
- * @param endedAt when it was sent, or else last became a dead letter
  */
 record Dispatch(
     UUID eventId,
@@ -24,8 +26,7 @@ record Dispatch(
     UUID originalId,
     boolean resend,
     @Nullable String resentTo,
-    @Nullable Instant addressedAt,
-    @Nullable Instant endedAt) {
+    @Nullable Instant addressedAt) {
 
   /** Masked. Null if it was erased, and if order-service cannot confirm that it was not. */
   @Nullable String recipient(@Nullable OrderRecipient order, @Nullable EmailRecipient request) {
@@ -46,13 +47,14 @@ record Dispatch(
         : resentTo;
   }
 
-  /** Whether it went to the order's customer, whose address was corrected afterwards. */
-  boolean precedesCorrection(@Nullable OrderRecipient order, @Nullable EmailRecipient request) {
-    return order != null
-        && endedAt != null
-        && copyOf == null
-        && resentTo == null
-        && (request == null || request.toCustomer())
-        && order.formerAddresses().stream().anyMatch(it -> endedAt.isBefore(it.until()));
+  /** When the address of the order was corrected, if the email's event is for its customer. */
+  List<Instant> corrections(Recipients known, UUID order) {
+    if (!known.email(originalId).map(EmailRecipient::toCustomer).orElse(true)) {
+      return List.of();
+    }
+    return known.order(order).stream()
+        .flatMap(it -> it.formerAddresses().stream())
+        .map(FormerAddress::until)
+        .toList();
   }
 }

@@ -15,10 +15,13 @@ import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.Recipients;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.status.Situations;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.notification.web.MaskedAddress;
 import id.kabar.support.database.SqlFile;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -67,19 +70,23 @@ public class EmailRows {
   private final QueueStatements statements;
   private final OrderDirectory orders;
   private final EmailKinds kinds;
+  private final Situations situations;
 
-  EmailRows(QueueStatements statements, OrderDirectory orders, EmailKinds kinds) {
+  EmailRows(QueueStatements statements, OrderDirectory orders, EmailKinds kinds, Situations situations) {
     this.statements = statements;
     this.orders = orders;
     this.kinds = kinds;
+    this.situations = situations;
   }
 
   Rows of(List<Selected> emails, boolean subjects) {
     Map<UUID, Dispatch> dispatches = dispatchesOf(emails.stream().map(it -> it.email().eventId()));
     Set<UUID> ids = new LinkedHashSet<>();
+    Map<UUID, UUID> orderOfEmail = new HashMap<>();
     for (Selected each : emails) {
       Candidate email = each.email();
       ids.add(email.orderId());
+      orderOfEmail.put(email.eventId(), email.orderId());
       if (email.type() == null || EventTypes.isRequested(email.type())) {
         ids.add(requireNonNull(dispatches.get(email.eventId())).originalId());
       }
@@ -91,10 +98,11 @@ public class EmailRows {
     } catch (OrderServiceException e) {
       failure = e.getMessage();
     }
+    Set<UUID> corrected = beforeCorrection(dispatches.values(), orderOfEmail, recipients);
     List<ListedEmail> rows = new ArrayList<>();
     for (Selected each : emails) {
       Dispatch dispatch = requireNonNull(dispatches.get(each.email().eventId()));
-      rows.add(row(each, dispatch, recipients, failure != null, subjects));
+      rows.add(row(each, dispatch, recipients, corrected, failure != null, subjects));
     }
     return new Rows(rows, recipients, failure);
   }
@@ -114,16 +122,27 @@ public class EmailRows {
     Set<UUID> ids = new LinkedHashSet<>(orderOfEmail.values());
     dispatches.forEach(each -> ids.add(each.originalId()));
     Recipients found = orders.recipients(ids);
+    Set<UUID> corrected = beforeCorrection(dispatches, orderOfEmail, found);
     Map<UUID, Addressed> addressed = new HashMap<>();
     for (Dispatch each : dispatches) {
       OrderRecipient order =
           found.order(requireNonNull(orderOfEmail.get(each.eventId()))).orElse(null);
       EmailRecipient request = found.email(each.originalId()).orElse(null);
-      boolean other = each.resentTo() != null || each.precedesCorrection(order, request);
+      boolean other = each.resentTo() != null || corrected.contains(each.eventId());
       addressed.put(
           each.eventId(), new Addressed(request, other ? each.recipient(order, request) : null));
     }
     return addressed;
+  }
+
+  private Set<UUID> beforeCorrection(
+      Collection<Dispatch> emails, Map<UUID, UUID> orderOfEmail, Recipients known) {
+    Map<UUID, List<Instant>> corrections = new HashMap<>();
+    for (Dispatch each : emails) {
+      UUID order = requireNonNull(orderOfEmail.get(each.eventId()));
+      corrections.put(each.eventId(), each.corrections(known, order));
+    }
+    return situations.endedBefore(corrections);
   }
 
   private Map<UUID, Dispatch> dispatchesOf(Stream<UUID> emails) {
@@ -138,6 +157,7 @@ public class EmailRows {
       Selected selected,
       Dispatch dispatch,
       Recipients recipients,
+      Set<UUID> corrected,
       boolean incomplete,
       boolean subjects) {
     Candidate email = selected.email();
@@ -168,7 +188,7 @@ public class EmailRows {
         selected.nextActor(),
         selected.nextActor() == NextActor.PERSON,
         selected.handled(),
-        selected.situation().concernsOneAddress() && dispatch.precedesCorrection(order, request),
+        selected.situation().concernsOneAddress() && corrected.contains(email.eventId()),
         copy,
         !copy && request != null && request.ccOrBcc(),
         dispatch.resend(),

@@ -1,5 +1,6 @@
 package id.kabar.notification.operations.support.list;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.GivenRequestedEmail;
@@ -237,6 +238,29 @@ class RecentEmailsIT extends RunningService {
         .filteredOn(row -> row.get("beforeCorrection").asBoolean())
         .extracting(RecentEmailsIT::id)
         .containsExactly(sent);
+  }
+
+  /** An older version did not record that the resend of a replay goes to its event's address. */
+  @Test
+  void listAndHistoryAgreeOnWhichEmailsEndedBeforeTheCorrection() {
+    UUID original = email("SENT", null, null);
+    UUID replay = UUID.nameUUIDFromBytes(("replay:" + original).getBytes(UTF_8));
+    update(
+        email("SENT", null, null),
+        "update processed_event set event_id = :replay where event_id = :id",
+        "replay",
+        replay);
+    resend(original, replay);
+    ORDERS.directory().corrected(order, "right@new.example", Instant.now());
+    ORDERS.showsCorrection(order, "right@new.example");
+
+    assertThat(List.of(get("/orders/" + order), page("")))
+        .allSatisfy(
+            view ->
+                assertThat(view.get("emails"))
+                    .filteredOn(row -> row.get("beforeCorrection").asBoolean())
+                    .extracting(RecentEmailsIT::id)
+                    .containsExactly(replay));
   }
 
   @Test
