@@ -3,7 +3,7 @@ package id.kabar.orders.erasure;
 import id.kabar.orders.attachment.AttachmentSql;
 import id.kabar.orders.customer.CustomerSql;
 
-/** The statements of {@link Erasures}. */
+/** The statements of {@link Erasures}, {@link ErasureScope} and {@link LostErasures}. */
 final class ErasureSql {
 
   /** Also the orders that had the address before a correction. */

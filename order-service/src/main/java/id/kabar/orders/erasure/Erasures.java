@@ -1,37 +1,28 @@
 package id.kabar.orders.erasure;
 
-import static java.util.function.Predicate.not;
-import static java.util.stream.Collectors.toSet;
-
 import id.kabar.orders.customer.CustomerSql;
 import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.customer.PersonalFields;
+import id.kabar.orders.erasure.ErasureScope.Found;
+import id.kabar.orders.erasure.ErasureScope.FoundEmail;
 import id.kabar.orders.erasure.FormerAddresses.Kept;
 import id.kabar.orders.erasure.FormerAddresses.Subject;
-import id.kabar.orders.recovery.ChangeType;
 import id.kabar.orders.recovery.RecoveryState;
 import id.kabar.orders.rejection.RejectedReports;
 import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.LongRunningDataSource;
 import id.kabar.support.database.SessionTimeouts;
-import id.kabar.support.database.TransactionHeartbeat;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.stereotype.Service;
@@ -43,7 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * finishes the work.
  */
 @Service
-class Erasures implements ChangeType {
+class Erasures {
 
   /** The clocks of the database and of those who placed the orders may differ. */
   static final Duration CLOCK_SKEW = Duration.ofDays(1);
@@ -65,64 +56,12 @@ class Erasures implements ChangeType {
   }
 
   /** A repeated one covers only what it found the first time, so the person's later orders stay. */
-  private record Request(
+  record Request(
       EmailAddress customer,
       boolean formerOnly,
       ExpiredOrders expired,
       UUID salt,
       boolean repeated) {}
-
-  private record Found(String id, OffsetDateTime createdAt, int version, String customerEmail) {}
-
-  private record FoundEmail(
-      String id, String eventId, OffsetDateTime createdAt, String customerEmail) {}
-
-  private record Address(String orderNumber, String address) {
-
-    ErasedAddress digest() {
-      return ErasedAddress.parse(address)
-          .orElseGet(() -> ErasedAddress.of(new EmailAddress(address), orderNumber, List.of()));
-    }
-  }
-
-  /** The customer's orders, and the emails to them that belong to none of those. */
-  private record Matches(List<Found> orders, List<FoundEmail> emails) {
-
-    boolean isEmpty() {
-      return orders.isEmpty() && emails.isEmpty();
-    }
-
-    /** What is new or has changed. */
-    Matches without(Matches earlier) {
-      return new Matches(
-          orders.stream().filter(not(Set.copyOf(earlier.orders)::contains)).toList(),
-          emails.stream().filter(not(Set.copyOf(earlier.emails)::contains)).toList());
-    }
-
-    Matches except(List<Subject> kept) {
-      Set<String> ids = kept.stream().map(it -> it.id().toString()).collect(toSet());
-      return new Matches(
-          orders.stream().filter(it -> !ids.contains(it.id())).toList(),
-          emails.stream().filter(it -> !ids.contains(it.id())).toList());
-    }
-
-    Stream<UUID> ids() {
-      return Stream.concat(orders.stream().map(Found::id), emails.stream().map(FoundEmail::id))
-          .map(UUID::fromString);
-    }
-
-    Optional<OffsetDateTime> oldest() {
-      return Stream.concat(
-              orders.stream().map(Found::createdAt), emails.stream().map(FoundEmail::createdAt))
-          .min(OffsetDateTime::compareTo);
-    }
-
-    Stream<String> addresses() {
-      return Stream.concat(
-          orders.stream().map(Found::customerEmail),
-          emails.stream().map(FoundEmail::customerEmail));
-    }
-  }
 
   /** Uses a connection that has no timeout, because it reads every order. */
   ExpiredOrders findExpired(EmailAddress customer) {
@@ -135,10 +74,10 @@ class Erasures implements ChangeType {
       former.requireNoDoubt(customer, expired);
     }
     List<Subject> others = former.list(customer, expired);
-    Matches all = find(new Request(customer, false, expired, UUID.randomUUID(), false), "");
-    Matches found = formerOnly ? all.except(others) : all;
+    ErasureScope all = ErasureScope.find(jdbc, new Request(customer, false, expired, UUID.randomUUID(), false), "");
+    ErasureScope found = formerOnly ? all.except(others) : all;
     return new ErasurePreview(
-        found.orders().size(), countEmails(found), others, unfinishedOrders(found));
+        found.orders().size(), found.countEmails(), others, found.unfinishedOrders());
   }
 
   /** Without {@code formerOnly}, it erases nothing unless both values have the same result. */
@@ -160,49 +99,7 @@ class Erasures implements ChangeType {
     return erase(new Request(customer, formerOnly, ExpiredOrders.NONE, UUID.randomUUID(), false));
   }
 
-  @Override
-  public String rowType() {
-    return ERASURE;
-  }
-
-  @Override
-  public void repeat(String payload) {
-    TransactionHeartbeat.during(() -> eraseAgain(payload));
-  }
-
-  private Erased eraseAgain(String payload) {
-    Request request =
-        jdbc.sql(ErasureSql.BEGIN_REPEAT).param(payload).query(Erasures::repeated).single();
-    // A lost order may have been reported again already, with an address that it had before.
-    for (Address it :
-        jdbc.sql(ErasureSql.ADDRESSES_OF_NUMBERS)
-            .param(request.salt())
-            .query(Address.class)
-            .list()) {
-      if (recovery.wasErased(it.orderNumber(), new EmailAddress(it.address()), it.digest())) {
-        jdbc.sql(ErasureSql.LIST_ORDER).params(it.orderNumber(), request.salt()).update();
-      }
-    }
-    Erased erased = erase(request);
-    jdbc.sql(ErasureSql.FINISH_REPEAT).param("salt", request.salt()).update();
-    return erased;
-  }
-
-  /** The address is unknown if only a lost correction had it. */
-  private static Request repeated(ResultSet row, int index) throws SQLException {
-    String salt = row.getString("salt");
-    String digest = row.getString("digest");
-    EmailAddress customer =
-        Stream.of((String[]) row.getArray("addresses").getArray())
-            .map(EmailAddress::new)
-            .filter(it -> ErasedAddress.matches(digest, it, salt))
-            .findAny()
-            .orElse(EmailAddress.ERASED);
-    return new Request(
-        customer, row.getBoolean("former_only"), ExpiredOrders.NONE, UUID.fromString(salt), true);
-  }
-
-  private Erased erase(Request request) {
+  Erased erase(Request request) {
     EmailAddress customer = request.customer();
     // First, so that the address no longer leads to what is kept.
     Kept kept =
@@ -210,7 +107,7 @@ class Erasures implements ChangeType {
             ? former.erase(customer, request.expired())
             : former.keptBefore(customer, request.expired());
     OffsetDateTime begun = OffsetDateTime.now(ZoneOffset.UTC);
-    Matches found = find(request, "");
+    ErasureScope found = ErasureScope.find(jdbc, request, "");
     int events =
         eraseWaitingEvents(found) + erasePublishedEvents(found, found.oldest().orElse(begun));
     jdbc.sql(ErasureSql.REASONS)
@@ -224,60 +121,34 @@ class Erasures implements ChangeType {
     return transaction.execute(_ -> eraseOrdersAndEmails(request, events, found, begun, kept));
   }
 
-  private Matches find(Request request, String lock) {
-    String ordersOf =
-        (request.repeated() ? ErasureSql.LISTED_ORDERS : ErasureSql.ORDERS_OR_EXPIRED) + lock;
-    String emailsTo = (request.repeated() ? ErasureSql.LISTED_EMAILS : ErasureSql.EMAILS_TO) + lock;
-    EmailAddress customer = request.customer();
-    Map<String, Object> address =
-        Map.of(
-            "spellings",
-            customer.spellings(),
-            "pattern",
-            customer.pattern(),
-            "expired",
-            request.expired().erasedBy(request.formerOnly()),
-            "unexpired",
-            request.expired().unexpired().toArray(UUID[]::new),
-            "salt",
-            request.salt());
-    List<Found> orders = jdbc.sql(ordersOf).params(address).query(Found.class).list();
-    return new Matches(
-        orders,
-        statement(emailsTo, new Matches(orders, List.of()))
-            .params(address)
-            .query(FoundEmail.class)
-            .list());
-  }
-
   /** Locks the orders first: until then, a request may still add an event or store a response. */
   private Erased eraseOrdersAndEmails(
-      Request request, int events, Matches seenBefore, OffsetDateTime begun, Kept kept) {
+      Request request, int events, ErasureScope seenBefore, OffsetDateTime begun, Kept kept) {
     EmailAddress customer = request.customer();
     SessionTimeouts.applyToTransaction(longRunning);
-    Matches found = find(request, ErasureSql.LOCKED);
-    int emails = countEmails(found);
-    List<Subject> unfinished = unfinishedOrders(found);
+    ErasureScope found = ErasureScope.find(jdbc, request, ErasureSql.LOCKED);
+    int emails = found.countEmails();
+    List<Subject> unfinished = found.unfinishedOrders();
     int keys = countKeysWith(customer, Stream.concat(found.ids(), kept.ids().stream()));
-    int attachments = count(ErasureSql.COUNT_ATTACHMENTS, found);
+    int attachments = found.count(ErasureSql.COUNT_ATTACHMENTS);
     List<String> unlistedEvents =
-        statement(ErasureSql.UNLISTED_EVENTS, found).query((row, _) -> row.getString(1)).list();
-    UUID[] addresses = addressIds(found, request.salt());
-    statement(CustomerSql.BLANK_ORDERS, found)
+        found.statement(ErasureSql.UNLISTED_EVENTS).query((row, _) -> row.getString(1)).list();
+    UUID[] addresses = found.addressIds(request.salt());
+    found.statement(CustomerSql.BLANK_ORDERS)
         .param("placeholder", EmailAddress.ERASED.value())
         .param("digests", new String[0])
         .param("expiredAt", null, Types.TIMESTAMP_WITH_TIMEZONE)
         .update();
-    statement(ErasureSql.CUSTOMER_OF_EMAILS, found).update();
-    statement(ErasureSql.ATTACHMENTS_OF_EMAILS, found).query().singleRow();
-    int responses = statement(ErasureSql.RESPONSES, found).update();
+    found.statement(ErasureSql.CUSTOMER_OF_EMAILS).update();
+    found.statement(ErasureSql.ATTACHMENTS_OF_EMAILS).query().singleRow();
+    int responses = found.statement(ErasureSql.RESPONSES).update();
     int lateEvents = eraseWaitingEvents(found); // a replay may have put some back
-    Matches changed = found.without(seenBefore);
+    ErasureScope changed = found.without(seenBefore);
     if (!changed.isEmpty()) {
       lateEvents += erasePublishedEvents(changed, begun);
     }
     if (recovery.hasTable() && !request.repeated() && (!found.isEmpty() || kept.count() > 0)) {
-      statement(ErasureSql.RECORD, found)
+      found.statement(ErasureSql.RECORD)
           .param("salt", request.salt())
           .param(
               "digest", ErasedAddress.of(customer, request.salt().toString(), List.of()).stored())
@@ -286,7 +157,7 @@ class Erasures implements ChangeType {
           .param("kept", kept.ids().toArray(UUID[]::new))
           .update();
     }
-    statement(ErasureSql.EMAILS, found)
+    found.statement(ErasureSql.EMAILS)
         .update(); // last: its rows must be visible soon after their time
     Set<String> spellings = new TreeSet<>(customer.spellings());
     // Not the other addresses of a corrected order: their owners have not requested an erasure.
@@ -315,49 +186,21 @@ class Erasures implements ChangeType {
         null);
   }
 
-  /** Event ids alone would not identify a corrected order that has no event, or another total. */
-  private UUID[] addressIds(Matches found, UUID salt) {
-    return statement(ErasureSql.ADDRESSES_OF_ORDERS, found).query(Address.class).list().stream()
-        .map(it -> it.digest().idIn(salt))
-        .toArray(UUID[]::new);
-  }
-
   /** Runs before the archive is erased, because a relay may move events there in between. */
-  private int eraseWaitingEvents(Matches found) {
-    return statement(ErasureSql.WAITING_EVENTS, found).update()
-        + statement(ErasureSql.REPLAYED_EVENTS, found).update();
+  private int eraseWaitingEvents(ErasureScope found) {
+    return found.statement(ErasureSql.WAITING_EVENTS).update()
+        + found.statement(ErasureSql.REPLAYED_EVENTS).update();
   }
 
-  private int erasePublishedEvents(Matches found, OffsetDateTime since) {
-    return statement(ErasureSql.PUBLISHED_EVENTS, found)
+  private int erasePublishedEvents(ErasureScope found, OffsetDateTime since) {
+    return found.statement(ErasureSql.PUBLISHED_EVENTS)
         .param("since", since.minus(CLOCK_SKEW))
         .update();
-  }
-
-  private List<Subject> unfinishedOrders(Matches found) {
-    return statement(ErasureSql.UNFINISHED_ORDERS, found)
-        .query(new DataClassRowMapper<>(Subject.class))
-        .list();
   }
 
   private int countKeysWith(EmailAddress customer, Stream<UUID> ids) {
     var keys = jdbc.sql(ErasureSql.KEYS).param("ids", ids.toArray(UUID[]::new));
     return (int)
         keys.query((row, _) -> row.getString(1)).list().stream().filter(customer::isPartOf).count();
-  }
-
-  private int countEmails(Matches found) {
-    return count(ErasureSql.COUNT_EMAILS_OF_ORDERS, found) + found.emails().size();
-  }
-
-  private int count(String sql, Matches found) {
-    return statement(sql, found).query(Integer.class).single();
-  }
-
-  private JdbcClient.StatementSpec statement(String sql, Matches found) {
-    return jdbc.sql(sql)
-        .param("orders", found.orders().stream().map(Found::id).toArray(String[]::new))
-        .param("events", found.emails().stream().map(FoundEmail::eventId).toArray(String[]::new))
-        .param("fields", PersonalFields.OPTIONAL.toArray(String[]::new));
   }
 }

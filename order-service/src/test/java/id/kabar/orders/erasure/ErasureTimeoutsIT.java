@@ -18,7 +18,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class ErasureTimeoutsIT {
 
   @Autowired Shop shop;
-  @Autowired Erasures erasures;
+  @Autowired LostErasures erasures;
   @Autowired JdbcTemplate jdbc;
   @Autowired TransactionTemplate transaction;
 
