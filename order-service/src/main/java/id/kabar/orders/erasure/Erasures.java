@@ -74,7 +74,9 @@ class Erasures {
       former.requireNoDoubt(customer, expired);
     }
     List<Subject> others = former.list(customer, expired);
-    ErasureScope all = ErasureScope.find(jdbc, new Request(customer, false, expired, UUID.randomUUID(), false), "");
+    ErasureScope all =
+        ErasureScope.find(
+            jdbc, new Request(customer, false, expired, UUID.randomUUID(), false), "");
     ErasureScope found = formerOnly ? all.except(others) : all;
     return new ErasurePreview(
         found.orders().size(), found.countEmails(), others, found.unfinishedOrders());
@@ -134,7 +136,8 @@ class Erasures {
     List<String> unlistedEvents =
         found.statement(ErasureSql.UNLISTED_EVENTS).query((row, _) -> row.getString(1)).list();
     UUID[] addresses = found.addressIds(request.salt());
-    found.statement(CustomerSql.BLANK_ORDERS)
+    found
+        .statement(CustomerSql.BLANK_ORDERS)
         .param("placeholder", EmailAddress.ERASED.value())
         .param("digests", new String[0])
         .param("expiredAt", null, Types.TIMESTAMP_WITH_TIMEZONE)
@@ -148,7 +151,8 @@ class Erasures {
       lateEvents += erasePublishedEvents(changed, begun);
     }
     if (recovery.hasTable() && !request.repeated() && (!found.isEmpty() || kept.count() > 0)) {
-      found.statement(ErasureSql.RECORD)
+      found
+          .statement(ErasureSql.RECORD)
           .param("salt", request.salt())
           .param(
               "digest", ErasedAddress.of(customer, request.salt().toString(), List.of()).stored())
@@ -157,7 +161,8 @@ class Erasures {
           .param("kept", kept.ids().toArray(UUID[]::new))
           .update();
     }
-    found.statement(ErasureSql.EMAILS)
+    found
+        .statement(ErasureSql.EMAILS)
         .update(); // last: its rows must be visible soon after their time
     Set<String> spellings = new TreeSet<>(customer.spellings());
     // Not the other addresses of a corrected order: their owners have not requested an erasure.
@@ -193,7 +198,8 @@ class Erasures {
   }
 
   private int erasePublishedEvents(ErasureScope found, OffsetDateTime since) {
-    return found.statement(ErasureSql.PUBLISHED_EVENTS)
+    return found
+        .statement(ErasureSql.PUBLISHED_EVENTS)
         .param("since", since.minus(CLOCK_SKEW))
         .update();
   }

@@ -332,7 +332,8 @@ class ErasureIT extends RunningService {
       String inEvent, String mailbox, String inData) {
     String name = "gone-" + UUID.randomUUID();
     suspendSending();
-    ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(OrderPaidRecords.json(event, order));
+    ObjectNode json =
+        (ObjectNode) JsonMapper.shared().readTree(OrderPaidRecords.json(event, order));
     json.put("customerEmail", inEvent.replace("NAME", name));
     json.putObject("data").put("contact", inData.replace("NAME", name));
     records().value(order.toString(), json.toString(), "id.kabar.OrderPaid.v1");

@@ -72,7 +72,8 @@ public class EmailRows {
   private final EmailKinds kinds;
   private final Situations situations;
 
-  EmailRows(QueueStatements statements, OrderDirectory orders, EmailKinds kinds, Situations situations) {
+  EmailRows(
+      QueueStatements statements, OrderDirectory orders, EmailKinds kinds, Situations situations) {
     this.statements = statements;
     this.orders = orders;
     this.kinds = kinds;
