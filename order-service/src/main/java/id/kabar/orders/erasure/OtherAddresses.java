@@ -22,7 +22,7 @@ final class OtherAddresses {
 
   private static final Pattern ANY_ADDRESS =
       Pattern.compile(
-          "[^\\s\\p{Cntrl}\"\\\\<>()\\[\\],;:@/]{1,64}?(?:@|%40)[\\p{L}\\p{M}\\p{N}.-]{1,253}\\.[\\p{L}\\p{M}\\p{N}-]+");
+          "(?:\"[^\"\\s]{1,64}\"|[^\\s\\p{Cntrl}\"\\\\<>()\\[\\],;:@/]{1,64}?)(?:@|%40)[\\p{L}\\p{M}\\p{N}.-]{1,253}\\.[\\p{L}\\p{M}\\p{N}-]+");
 
   private OtherAddresses() {}
 

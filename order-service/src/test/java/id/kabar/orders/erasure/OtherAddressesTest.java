@@ -29,9 +29,10 @@ class OtherAddressesTest {
             """);
   }
 
-  @Test
-  void hidesAnAddressWithAQuotedLocalPart() {
-    assertThat(hide("[\"To \\\"budi\\\"@example.com\"]", BUDI))
+  @ParameterizedTest
+  @ValueSource(strings = {BUDI, DIGEST})
+  void hidesAnAddressWithAQuotedLocalPart(String former) {
+    assertThat(hide("[\"To \\\"budi\\\"@example.com\"]", former))
         .isEqualTo("[\"To (another address)\"]");
   }
 

@@ -291,8 +291,10 @@ class PersonalDataExpiryIT {
           ani@straße.example  | ani@Straße.example
           """)
   void erasureComputesTheDigestThatTheExpiryHasStored(String stored, String typed) {
-    String report = "{\"orderNumber\": \"Nº 1\", \"customerEmail\": \"%s\", \"totalAmount\": 9}";
-    String id = shop.post("/payments", report.formatted(stored.replace("\"", "\\\""))).text("id");
+    String report =
+        "{\"orderNumber\": \"Nº 1\", \"customerEmail\": \"%s\", \"totalAmount\": 9}"
+            .formatted(stored.replace("\"", "\\\""));
+    String id = shop.post("/payments", report).text("id");
     expireAfter(366);
     assertThat(addressOf(id)).isEqualTo(EXPIRED);
 

@@ -144,8 +144,7 @@ class OrderSearch {
         Reports reports = rejectedReports(orderNumber);
         others =
             reports.list().stream().filter(it -> orderNumber.equals(it.emailReference())).toList();
-        // Exact matches come first, so they are complete if any other report is listed.
-        moreReports = reports.more() && others.size() == reports.list().size();
+        moreReports = reports.more() && !others.isEmpty();
         found = orders.ordersByNumber(orderNumber);
         if (found.isEmpty()) {
           RejectedReports ofNumber = orders.rejectedReports(orderNumber);

@@ -80,14 +80,12 @@ class ProviderTable {
 
   /** Applies one transition to the current state, under the row's lock. */
   void update(UnaryOperator<SharedState> transition) {
+    SharedState seen = read();
+    if (transition.apply(seen).equals(seen)) {
+      return; // the calls that were in flight at a suspension must not queue for the lock
+    }
     transaction.executeWithoutResult(
-        _ -> {
-          SharedState current = jdbc.sql(LOCK).query((row, _) -> state(row)).single();
-          SharedState next = transition.apply(current);
-          if (!next.equals(current)) {
-            write(next);
-          }
-        });
+        _ -> write(transition.apply(jdbc.sql(LOCK).query((row, _) -> state(row)).single())));
   }
 
   /** A row that 0.1.0 last wrote may have a stale quota and last_failure, which are not read. */

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * This instance's view of the {@link SharedState}, to which it reports the results of its calls.
@@ -177,7 +178,10 @@ public class SendingState extends ProviderState implements ProbeLease {
   private void share(UnaryOperator<SharedState> transition) {
     try {
       table.update(transition);
-      refresh();
+      // A claim under a rate limit has not committed yet, and still holds the row's lock.
+      if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+        refresh();
+      }
     } catch (DataAccessException | TransactionException e) {
       log.warn("Failed to store the sending state: {}", DatabaseErrors.describe(e));
     }

@@ -324,6 +324,7 @@ class ErasureIT extends RunningService {
       textBlock =
           """
           "NAME."@example.com        | NAME.@example.com          | NAME.@example.com
+          "NAME."@example.com        | NAME.@example.com          | "NAME."@example.com
           "NAME"@example.com         | NAME@example.com           | NAME@example.com
           NAME@xn--bcher-kva.example | NAME@xn--bcher-kva.example | NAME@bücher.example
           NAME@Bücher.example        | NAME@xn--bcher-kva.example | NAME@xn--bcher-kva.example

@@ -33,6 +33,7 @@ import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,27 @@ class DeferredProbesIT {
     assertThat(store.claims.claimUntriedProbe(upTo(1)))
         .extracting(ClaimedEmail::eventId)
         .containsExactly(id(code));
+  }
+
+  /** {@link SharedStateTest} assumes this of claim.sql. */
+  @Test
+  void claimOfAProbeMovesOnlyTheTimesOfTheNextProbes() {
+    suspendForSpam();
+    enqueueSecret();
+    SharedState.Suspension before = table.read().suspension();
+    assertThat(before.untriedProbeAt()).isNotNull();
+
+    UUID probe = earlyProbe().getFirst().eventId();
+
+    Instant leaseEnd =
+        store
+            .jdbc
+            .sql("select claim_expires_at from processed_event where event_id = ?")
+            .param(probe)
+            .query(Instant.class)
+            .single();
+    assertThat(table.read().suspension())
+        .isEqualTo(before.withTimes(leaseEnd, null, before.accountPauseEnd()));
   }
 
   @Test

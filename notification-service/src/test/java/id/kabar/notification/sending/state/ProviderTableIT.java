@@ -1,6 +1,7 @@
 package id.kabar.notification.sending.state;
 
 import static id.kabar.notification.sending.failure.GivenFailures.failure;
+import static id.kabar.notification.sending.state.GivenSteps.DOWN;
 import static id.kabar.notification.sending.state.GivenSteps.ORDINARY;
 import static id.kabar.notification.sending.state.GivenSteps.PROBE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,10 +61,18 @@ class ProviderTableIT {
 
   @Test
   void frozenInstanceHoldsTheLockOfATransitionForSecondsOnly() {
-    table.update(SharedState::probeSkipped);
+    table.update(state -> state.afterFailure(ORDINARY, DOWN, Duration.ofMinutes(1)));
 
     assertThat(jdbc.sql("show idle_in_transaction_session_timeout").query(String.class).single())
         .isEqualTo("5s");
+  }
+
+  @Test
+  void transitionWithoutAnEffectTakesNoLock() {
+    table.update(state -> state.afterSuccess(ORDINARY));
+
+    String locked = "select pg_current_xact_id_if_assigned() is not null";
+    assertThat(jdbc.sql(locked).query(Boolean.class).single()).isFalse();
   }
 
   /** The ends lie around both limits of {@code pause_is_running}. */

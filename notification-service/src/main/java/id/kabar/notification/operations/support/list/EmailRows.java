@@ -142,6 +142,7 @@ public class EmailRows {
     for (Dispatch each : emails) {
       UUID order = requireNonNull(orderOfEmail.get(each.eventId()));
       corrections.put(each.eventId(), each.corrections(known, order));
+      corrections.putIfAbsent(each.originalId(), List.of()); // an old resend is compared with it
     }
     return situations.endedBefore(corrections);
   }
