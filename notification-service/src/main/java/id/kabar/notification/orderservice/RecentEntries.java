@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The latest entries of the stored list, which a failover or restore may remove from the table. */
 final class RecentEntries {
 
-  /** docs/operations/backup-and-failover.md states this bound. */
+  /** docs/rare-cases/restore.md states this bound. */
   static final int LIMIT = 10_000;
 
   private final SequencedMap<UUID, ListEntry> entries = new LinkedHashMap<>();
