@@ -26,6 +26,11 @@ git ls-tree -r --name-only "$commit" | grep -v /src/test/ |
     git show "$commit:$file" | sha256sum | sed "s|-|$file|"
   done >"tests/system-tests/$released/migrations.sha256"
 
+# The links of earlier releases stay in the list, because their server folders keep them.
+links=tests/system-tests/$released/manual-links.txt
+git grep -IohE '((chaos|docs|email-stub|integrations)/[A-Za-z0-9/-]+|UPGRADING)\.md(#[a-z0-9_-]+)?' "$commit" -- ':!*.md' ':!*/test/*' ':!tests' |
+  LC_ALL=C sort --unique --output="$links" - "$links"
+
 # No script can write these, so they pass to the new snapshot.
 git ls-files "*/$released/$previous-"{settings.properties,PickupEmail.java.txt} | while read -r file; do
   git mv "$file" "${file/$previous/$commit}"

@@ -24,13 +24,28 @@ public final class MarkdownLinks {
       Matcher link = LINK.matcher(prose(page));
       while (link.find()) {
         Path target = link.group(2).isEmpty() ? page : page.resolveSibling(link.group(2));
-        if (!Files.exists(target)
-            || (link.group(3) != null && !anchors(target).contains(link.group(3)))) {
+        if (!exists(target, link.group(3) == null ? "" : link.group(3))) {
           broken.add(root.relativize(page) + ": " + link.group(1));
         }
       }
     }
     return broken;
+  }
+
+  /** Returns the links, such as "docs/a.md#b", whose file or heading does not exist in root. */
+  public static List<String> brokenAmong(List<String> links, Path root) throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (String link : links) {
+      String[] parts = link.split("#", 2);
+      if (!exists(root.resolve(parts[0]), parts.length == 1 ? "" : parts[1])) {
+        broken.add(link);
+      }
+    }
+    return broken;
+  }
+
+  private static boolean exists(Path target, String anchor) throws IOException {
+    return Files.exists(target) && (anchor.isEmpty() || anchors(target).contains(anchor));
   }
 
   private static List<Path> pages(Path folder) throws IOException {
