@@ -29,7 +29,7 @@ final class AmountVariables {
     variables.put("currency", currency.getCurrencyCode());
     variables.put(
         "ambiguousCurrency",
-        new ValueFormats.CodeIfAmbiguous(currency, EmailRenderer.locale(event)));
+        new ValueFormats.CodeIfAmbiguous(currency, event.readerLocale()));
     variables.put("items", items);
     variables.put("hasItems", !items.isEmpty());
     variables.put("subtotal", new Money(subtotal, currency));

@@ -234,7 +234,7 @@ class EmailController {
         event.put("currency", currency.strip().toUpperCase(Locale.ROOT));
         ItemVariables.requireValid(data);
       }
-      Locale requested = EmailRenderer.locale(data);
+      Locale requested = data.readerLocale();
       Templates.Selection selection = templates.select(brand, kind, requested);
       selection.branding().warnings().forEach(RenderWarnings::add);
       selection.template().warnings().forEach(RenderWarnings::add);

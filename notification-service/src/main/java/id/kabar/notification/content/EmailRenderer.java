@@ -48,13 +48,8 @@ class EmailRenderer {
 
   /** Unless the email may be large, its templates have the limit of a small lane. */
   Email render(EmailKind kind, EventData event, boolean mayBeLarge) {
-    var selection = templates.select(EmailKinds.brandOf(kind, event), kind, locale(event));
+    var selection = templates.select(EmailKinds.brandOf(kind, event), kind, event.readerLocale());
     return render(kind, event, selection, mayBeLarge);
-  }
-
-  /** The shop reads its copy in its own language. */
-  static @Nullable Locale locale(EventData event) {
-    return event.lineage().isCopy() ? null : event.customerLocale();
   }
 
   Email render(EmailKind kind, EventData event, Templates.Selection selection, boolean mayBeLarge) {
@@ -134,7 +129,7 @@ class EmailRenderer {
 
   private static Map<String, Object> context(
       EmailKind kind, EventData event, EmailTemplate template, Branding branding) {
-    Locale requested = locale(event);
+    Locale requested = event.readerLocale();
     var formats =
         new ValueFormats(
             withLatinDigits(formatLocale(requested, template.language(), branding), branding),

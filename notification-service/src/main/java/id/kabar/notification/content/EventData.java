@@ -158,6 +158,11 @@ public final class EventData {
     return address;
   }
 
+  /** The shop reads its copy in its own language. */
+  @Nullable Locale readerLocale() {
+    return lineage().isCopy() ? null : customerLocale();
+  }
+
   @Nullable Locale customerLocale() {
     return locale(text("customerLocale"));
   }
