@@ -136,7 +136,7 @@ class EmailRenderer {
             requested == null ? withLatinDigits(branding.language(), branding) : null,
             branding.timeZone());
     Currency currency = event.hasOrder() ? event.currency() : null;
-    Map<String, Object> variables = TemplateVariables.of(kind, event, branding);
+    Map<String, Object> variables = TemplateVariables.of(kind, event, branding.variables());
     variables.replaceAll((_, value) -> formats.format(value, currency));
     variables.put(FormatTags.VARIABLE, FormatTags.lambda(formats));
     return template.context(variables);

@@ -18,7 +18,7 @@ final class TemplateVariables {
 
   private TemplateVariables() {}
 
-  static Map<String, Object> of(EmailKind kind, EventData event, Branding branding) {
+  static Map<String, Object> of(EmailKind kind, EventData event, Map<String, ?> shop) {
     Map<String, Object> variables = event.hasOrder() ? ofOrder(event) : new HashMap<>(NO_ORDER);
     boolean requested = event.isRequested();
     DataVariables.add(event, variables);
@@ -28,7 +28,7 @@ final class TemplateVariables {
     boolean forOther =
         event.has(DerivedEvents.OTHER_RECIPIENT) && !event.has(DerivedEvents.REDIRECTED);
     variables.put("toCustomer", event.hasOrder() && !(requested && forOther));
-    variables.put("shop", branding.variables());
+    variables.put("shop", shop);
     variables.put("copy", event.lineage().isCopy());
     variables.put("nothingToRefund", false); // any kind may use the sentences that test it
     variables.putAll(requested ? fromData(kind, event) : kind.variables(event));
