@@ -2,6 +2,7 @@ package id.kabar.notification.operations.support;
 
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.operations.support.list.EmailPage.ListedEmail;
+import id.kabar.notification.operations.support.list.Found;
 import id.kabar.notification.operations.support.list.FoundRows;
 import id.kabar.notification.orderservice.InputRejected;
 import id.kabar.notification.orderservice.Order;
@@ -163,7 +164,7 @@ class OrderSearch {
     var latest =
         rows.of(
             emails.stream()
-                .map(it -> new FoundRows.Found(it.id(), it.eventId(), it.orderId(), it.createdAt()))
+                .map(it -> new Found(it.id(), it.eventId(), it.orderId(), it.createdAt()))
                 .toList(),
             subjects);
     return new FoundOrders(

@@ -3,8 +3,6 @@ package id.kabar.notification.operations.support.list;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.EventTypes;
-import id.kabar.notification.operations.support.list.EmailsPerDay.Day;
-import id.kabar.notification.operations.support.list.FoundRows.Found;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.store.QueueStatements;

@@ -22,9 +22,6 @@ class EmailsPerDay {
   /** A count is reused for this multiple of its duration, which limits its load to about 1%. */
   private static final int REUSE_FACTOR = 100;
 
-  /** The list's parameters {@code since} and {@code until} select the day's emails. */
-  record Day(LocalDate date, OffsetDateTime since, OffsetDateTime until, long sent, long failed) {}
-
   /** The oldest day first. Days that may be partly pruned are omitted. */
   record DailyCounts(List<Day> days, String timeZone, Instant countedAt) {}
 

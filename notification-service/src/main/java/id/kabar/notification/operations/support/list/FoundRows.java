@@ -5,26 +5,16 @@ import static java.util.stream.Collectors.toMap;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.operations.support.list.EmailPage.ListedEmail;
 import id.kabar.notification.operations.support.list.EmailSelection.Selected;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Describes the emails that a search has found as the list of recent emails does. */
 @Component
 public class FoundRows {
-
-  /** A requested email as order-service identifies it. */
-  public record Found(UUID id, UUID eventId, @Nullable UUID orderId, Instant at) {
-
-    UUID aggregateId() {
-      return orderId == null ? id : orderId;
-    }
-  }
 
   private static final List<NextActor> BY_URGENCY =
       List.of(NextActor.PERSON, NextActor.KABAR, NextActor.NOBODY);

@@ -3,7 +3,6 @@ package id.kabar.notification.operations.support.list;
 import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.operations.support.list.EmailPage.ListedEmail;
-import id.kabar.notification.operations.support.list.FoundRows.Found;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderServiceException;

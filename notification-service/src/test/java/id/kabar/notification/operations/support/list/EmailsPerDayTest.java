@@ -19,7 +19,7 @@ class EmailsPerDayTest {
 
   @Test
   void daysAreThoseOfTheShopsTimeZone() {
-    List<EmailsPerDay.Day> days = chart().counts().days();
+    List<Day> days = chart().counts().days();
 
     assertThat(days).hasSize(30);
     assertThat(days.getLast().date()).isEqualTo("2026-10-26");
@@ -52,7 +52,7 @@ class EmailsPerDayTest {
         .then(
             call -> {
               now = now.plusMillis(100);
-              return new EmailsPerDay.Day(
+              return new Day(
                   call.<OffsetDateTime>getArgument(0).toLocalDate(),
                   call.getArgument(0),
                   call.getArgument(1),

@@ -41,7 +41,7 @@ public final class GivenList {
   /** The chart's numbers of sent and of failed emails, for a day in UTC. */
   public List<Long> countsOn(LocalDate date) {
     var since = date.atStartOfDay().atOffset(ZoneOffset.UTC);
-    EmailsPerDay.Day day = candidates.count(since, since.plusDays(1), candidates.storedTypes());
+    Day day = candidates.count(since, since.plusDays(1), candidates.storedTypes());
     return List.of(day.sent(), day.failed());
   }
 }
