@@ -160,11 +160,7 @@ public final class EventData {
 
   /** The shop reads its copy in its own language. */
   @Nullable Locale readerLocale() {
-    return lineage().isCopy() ? null : customerLocale();
-  }
-
-  @Nullable Locale customerLocale() {
-    return locale(text("customerLocale"));
+    return lineage().isCopy() ? null : locale(text("customerLocale"));
   }
 
   /** Also reads {@code en_US.UTF-8} and the first language of an Accept-Language header. */

@@ -70,7 +70,7 @@ class EmailKindsTest {
                 Matcher.quoteReplacement(
                     "{\"customerLocale\":\"" + tag + "\",\"customerName\":\"" + given + "\",")));
     var paid = new EventData(EventJson.parse(envelope.data()));
-    assertThat(paid.customerLocale())
+    assertThat(paid.readerLocale())
         .isEqualTo(locale == null ? null : Locale.forLanguageTag(locale));
     assertThat(paid.text("customerName")).isEqualTo(name == null ? "" : name);
   }

@@ -12,13 +12,13 @@ import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.settings.EmailSettings;
 import id.kabar.notification.settings.GivenSettings;
+import id.kabar.operators.diagnostics.Diagnostic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,7 +27,7 @@ public final class GivenContent {
 
   public final EmailKinds kinds;
   final Templates templates;
-  final TemplateDiagnostic diagnostic;
+  final Diagnostic diagnostic;
   final EmailRenderer renderer;
   private final EmailSettings email;
 
@@ -37,7 +37,7 @@ public final class GivenContent {
   }
 
   GivenContent(List<EmailKind> custom, String... namesAndValues) {
-    this(Stream.concat(builtIn(), custom.stream()), namesAndValues);
+    this(Stream.concat(GivenKinds.builtIn(), custom.stream()), namesAndValues);
   }
 
   private GivenContent(Stream<EmailKind> classes, String... namesAndValues) {
@@ -45,25 +45,13 @@ public final class GivenContent {
     for (int i = 0; i < namesAndValues.length; i += 2) {
       environment.setProperty("email." + namesAndValues[i], namesAndValues[i + 1]);
     }
-    ContentSettings content = Binder.get(environment).bindOrCreate("email", ContentSettings.class);
     email = GivenSettings.email(namesAndValues);
-    var branding = new Branding(content, email, environment);
-    var copies = new CopyRecipients(environment);
-    kinds = new EmailKinds(classes.toList(), copies);
-    templates = new Templates(kinds, branding, copies, email);
-    diagnostic = new TemplateDiagnostic(templates, kinds, branding);
+    var branding = GivenBrands.branding(environment, email);
+    var copies = GivenKinds.copies(environment);
+    kinds = GivenKinds.of(classes.toList(), copies);
+    templates = GivenBrands.templates(kinds, branding, copies, email);
+    diagnostic = GivenPreview.diagnostic(templates, kinds, branding);
     renderer = new EmailRenderer(templates);
-  }
-
-  private static Stream<EmailKind> builtIn() {
-    return Stream.of(
-        new ConfirmationEmail(),
-        new ReceiptEmail(),
-        new RefundEmail(),
-        new ShipmentEmail(),
-        new TrackingEmail(),
-        new CancellationEmail(),
-        new PaidCancellationEmail());
   }
 
   /** With a template folder and one built-in kind: compiling the others takes most of the time. */
