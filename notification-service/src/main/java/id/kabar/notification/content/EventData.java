@@ -40,7 +40,7 @@ public final class EventData {
 
   private final JsonNode json;
 
-  EventData(JsonNode json) {
+  public EventData(JsonNode json) {
     this.json = json;
   }
 
@@ -65,7 +65,7 @@ public final class EventData {
   }
 
   /** Returns the order's total, which is 0 if a coupon or a gift card covers it. */
-  Money total() {
+  public Money total() {
     return money("totalAmount", 0);
   }
 
@@ -94,14 +94,14 @@ public final class EventData {
   }
 
   /** Returns the time that the shop reported in this field, or else the time of the event. */
-  Instant reportedTime(String field) {
+  public Instant reportedTime(String field) {
     return time(has(field) ? field : "occurredAt");
   }
 
   /**
    * The same for a field that a request's data may have in any form, for the shop's own templates.
    */
-  Instant reportedTimeIfValid(String field) {
+  public Instant reportedTimeIfValid(String field) {
     return time(
         Times.parse(text(field), null)
                 .filter(it -> it.isAfter(Instant.EPOCH) && it.isBefore(LATEST))
@@ -115,26 +115,26 @@ public final class EventData {
     return json.path(field);
   }
 
-  UUID id(String field) {
+  public UUID id(String field) {
     UUID id = parse(field, "a UUID", UUID::fromString);
     require(text(field).length() == UUID_LENGTH, field, "is not a UUID");
     return id;
   }
 
-  boolean hasOrder() {
+  public boolean hasOrder() {
     return has("orderId");
   }
 
-  Lineage lineage() {
+  public Lineage lineage() {
     return new StoredEvent(json).lineage();
   }
 
-  boolean isRequested() {
+  public boolean isRequested() {
     return has("emailId") && has("kind");
   }
 
   /** Returns this event with the given fields in place of those that it lacks. */
-  EventData withFieldsOf(JsonNode fields) {
+  public EventData withFieldsOf(JsonNode fields) {
     if (!(fields instanceof ObjectNode given && json instanceof ObjectNode own)) {
       return this;
     }
@@ -142,35 +142,35 @@ public final class EventData {
   }
 
   /** Returns the kind of a requested email. */
-  String kind() {
+  public String kind() {
     String kind = parse("kind", "the name of a kind", text -> text);
     require(TemplateCatalog.isKindName(kind), "kind", "is not the name of a kind");
     return kind;
   }
 
-  Currency currency() {
+  public Currency currency() {
     return parse("currency", "an ISO 4217 code", Currency::getInstance);
   }
 
-  String address(String field) {
+  public String address(String field) {
     String address = parse(field, "one address", text -> text);
     require(Addresses.isValid(address), field, "is not one address");
     return address;
   }
 
   /** The shop reads its copy in its own language. */
-  @Nullable Locale readerLocale() {
+  public @Nullable Locale readerLocale() {
     return lineage().isCopy() ? null : locale(text("customerLocale"));
   }
 
   /** Also reads {@code en_US.UTF-8} and the first language of an Accept-Language header. */
-  static @Nullable Locale locale(String text) {
+  public static @Nullable Locale locale(String text) {
     String tag = LOCALE_SUFFIX.matcher(text).replaceFirst("").strip().replace('_', '-');
     Locale locale = Locale.forLanguageTag(tag);
     return locale.getLanguage().isEmpty() ? null : locale;
   }
 
-  static String singleLine(String text) {
+  public static String singleLine(String text) {
     return CONTROL.matcher(text).replaceAll(" ").strip();
   }
 

@@ -10,7 +10,7 @@ import org.springframework.util.ConcurrentLruCache;
 /** An amount in the minor unit of its currency, as defined by ISO 4217. */
 public record Money(long minorUnits, Currency currency) {
 
-  static final Currency RUPIAH = Currency.getInstance("IDR");
+  public static final Currency RUPIAH = Currency.getInstance("IDR");
 
   /** Java omits the space that belongs between a currency's letters and a number. */
   private static final Pattern LETTER_AT_DIGIT = Pattern.compile("(?<=\\p{L})(?=\\d)");

@@ -19,7 +19,7 @@ public final class RenderFailed extends RuntimeException {
     this.permanent = permanent;
   }
 
-  static RenderFailed permanently(FailureReason reason, String message) {
+  public static RenderFailed permanently(FailureReason reason, String message) {
     return new RenderFailed(reason, message, true);
   }
 

@@ -1,6 +1,6 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.compose.EmailComposer;
 import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;

@@ -1,6 +1,6 @@
 package id.kabar.notification.sending;
 
-import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.compose.EmailComposer;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.ParsedEvent;

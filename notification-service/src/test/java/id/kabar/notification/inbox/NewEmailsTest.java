@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 
-import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.content.GivenContent;
+import id.kabar.notification.content.compose.GivenContent;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;

@@ -15,8 +15,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import id.kabar.notification.GivenRequestedEmail;
-import id.kabar.notification.content.EmailComposer;
-import id.kabar.notification.content.GivenContent;
+import id.kabar.notification.content.compose.EmailComposer;
+import id.kabar.notification.content.compose.GivenContent;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.ParsedEvent;

@@ -8,7 +8,7 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.content.EmailComposer;
+import id.kabar.notification.content.compose.EmailComposer;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.provider.Email;

@@ -12,9 +12,9 @@ import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.content.EmailComposer;
-import id.kabar.notification.content.GivenMessage;
 import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.content.compose.EmailComposer;
+import id.kabar.notification.content.compose.GivenMessage;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Erased;

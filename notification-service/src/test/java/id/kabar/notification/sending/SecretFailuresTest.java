@@ -3,7 +3,7 @@ package id.kabar.notification.sending;
 import static id.kabar.notification.sending.failure.GivenFailures.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.notification.content.GivenMessage;
+import id.kabar.notification.content.compose.GivenMessage;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.Email;
 import id.kabar.notification.provider.FailureClassifier;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;

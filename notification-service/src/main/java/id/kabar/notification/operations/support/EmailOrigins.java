@@ -1,6 +1,6 @@
 package id.kabar.notification.operations.support;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.orderservice.AttachmentSummary;

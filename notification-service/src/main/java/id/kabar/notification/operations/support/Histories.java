@@ -1,6 +1,6 @@
 package id.kabar.notification.operations.support;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.Content;

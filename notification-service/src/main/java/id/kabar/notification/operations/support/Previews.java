@@ -3,8 +3,8 @@ package id.kabar.notification.operations.support;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toMap;
 
-import id.kabar.notification.content.EmailComposer;
 import id.kabar.notification.content.RenderFailed;
+import id.kabar.notification.content.compose.EmailComposer;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.UnreadableRecord;

@@ -1,6 +1,6 @@
 package id.kabar.notification.operations.support;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.content.templates.TemplateCatalog;
 import id.kabar.notification.inbox.DiscardOutcome;
 import id.kabar.notification.inbox.Inbox;

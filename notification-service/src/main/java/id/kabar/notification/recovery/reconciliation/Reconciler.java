@@ -3,7 +3,7 @@ package id.kabar.notification.recovery.reconciliation;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toMap;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.kafka.ConsumerProgress;
 import id.kabar.notification.kafka.PartitionProgress;

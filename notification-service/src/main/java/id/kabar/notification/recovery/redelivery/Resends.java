@@ -3,7 +3,7 @@ package id.kabar.notification.recovery.redelivery;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;

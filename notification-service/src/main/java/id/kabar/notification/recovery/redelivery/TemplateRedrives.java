@@ -1,7 +1,7 @@
 package id.kabar.notification.recovery.redelivery;
 
-import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.content.Templates;
+import id.kabar.notification.content.brands.Templates;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.deadletter.DeadLetterQueries.AwaitingTemplates;
 import id.kabar.notification.event.Content;

@@ -1,6 +1,6 @@
 package id.kabar.notification.sending.state;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;

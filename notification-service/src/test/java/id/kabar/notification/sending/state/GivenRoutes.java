@@ -3,8 +3,8 @@ package id.kabar.notification.sending.state;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import id.kabar.notification.content.EmailKinds;
-import id.kabar.notification.content.GivenContent;
+import id.kabar.notification.content.compose.GivenContent;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.settings.GivenSettings;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;

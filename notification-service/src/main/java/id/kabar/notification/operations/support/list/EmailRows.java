@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.operations.support.list.Candidates.Candidate;

@@ -1,6 +1,6 @@
 package id.kabar.notification.operations.support.list;
 
-import id.kabar.notification.content.EmailKinds;
+import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderServiceException;
