@@ -33,12 +33,12 @@ class TableOwnershipTest {
           update dead_letter( \\w+)? set((?!where)[^\"])*\\bstate\\b;
           claim_emails;                              inbox
           insert into inbox;                         inbox recovery/redelivery
-          (update|delete from) inbox;                inbox operations/erasure recovery/redelivery
+          (update|delete from) inbox;                inbox operations/privacy recovery/redelivery
           (insert into|delete from) attempt;         deadletter inbox
-          update processed_event;                    inbox operations/erasure recovery/redelivery restore
-          update dead_letter;                        deadletter operations/erasure operations/maintenance
+          update processed_event;                    inbox operations/privacy recovery/redelivery restore
+          update dead_letter;                        deadletter operations/maintenance operations/privacy
           delete from (processed_event|dead_letter); operations/maintenance
-          (update|delete from) dead_letter_audit;    operations/erasure
+          (update|delete from) dead_letter_audit;    operations/privacy
           (insert into|update) incident;             operations/alerts
           operator_session;                          web
           """)

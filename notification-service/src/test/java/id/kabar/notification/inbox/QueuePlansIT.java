@@ -12,7 +12,7 @@ import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.NewEmail;
-import id.kabar.notification.operations.erasure.GivenErasures;
+import id.kabar.notification.operations.privacy.GivenErasures;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderServiceClient;
 import id.kabar.notification.orderservice.OrderServiceException;
@@ -209,7 +209,7 @@ class QueuePlansIT {
                     "recovery/reconciliation/balance",
                     "recovery/reconciliation/note-attention",
                     "recovery/reconciliation/reopen-unsent",
-                    "recovery/webhooks/claim-searches")
+                    "recovery/deliveryreports/claim-searches")
                 .forEach(
                     name ->
                         measure(name, () -> store.statements.update(statement(name), parameters)));
@@ -313,7 +313,7 @@ class QueuePlansIT {
         () ->
             store
                 .jdbc
-                .sql(statement("operations/erasure/erase-from-reasons"))
+                .sql(statement("operations/privacy/erase-from-reasons"))
                 .param("pattern", pattern)
                 .update();
     erase.run();

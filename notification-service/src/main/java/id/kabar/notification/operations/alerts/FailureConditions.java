@@ -6,7 +6,7 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RejectedReports;
-import id.kabar.notification.recovery.webhooks.MailboxReports;
+import id.kabar.notification.recovery.deliveryreports.MailboxReports;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

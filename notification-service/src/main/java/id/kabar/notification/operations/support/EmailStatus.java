@@ -9,7 +9,7 @@ import id.kabar.notification.operations.support.deadletters.DeadLetterSummaries;
 import id.kabar.notification.operations.support.list.Labels;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
-import id.kabar.notification.recovery.webhooks.BounceSources;
+import id.kabar.notification.recovery.deliveryreports.BounceSources;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.Progress;

@@ -16,7 +16,7 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.RequestedEmail;
-import id.kabar.notification.recovery.webhooks.BounceSources;
+import id.kabar.notification.recovery.deliveryreports.BounceSources;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.EmailState;
 import id.kabar.notification.status.EmailStatuses;

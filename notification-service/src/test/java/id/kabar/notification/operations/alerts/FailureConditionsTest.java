@@ -11,7 +11,7 @@ import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.RejectedReports;
 import id.kabar.notification.orderservice.RejectedReports.WrongRecipients;
 import id.kabar.notification.orderservice.ShopOutbox;
-import id.kabar.notification.recovery.webhooks.MailboxReports;
+import id.kabar.notification.recovery.deliveryreports.MailboxReports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,0 @@
-/**
- * Collects delivery reports from webhooks, a mailbox and message searches. The formats are in
- * {@code provider}, and {@code inbox.Results} changes the emails' states.
- */
-@NullMarked
-package id.kabar.notification.recovery.webhooks;
-
-import org.jspecify.annotations.NullMarked;
