@@ -10,6 +10,7 @@ import org.springframework.util.ConcurrentLruCache;
 /** An amount in the minor unit of its currency, as defined by ISO 4217. */
 public record Money(long minorUnits, Currency currency) {
 
+  /** Public only for the subpackages; it is not part of the API for plugins. */
   public static final Currency RUPIAH = Currency.getInstance("IDR");
 
   /** Java omits the space that belongs between a currency's letters and a number. */

@@ -39,7 +39,7 @@ record ContentSettings(
       @Nullable String legalFooter) {}
 
   /**
-   * Settings of one kind of email, which {@link CopyRecipients} reads.
+   * Settings of one kind of email, which {@code CopyRecipients} reads.
    *
    * @param copyTo Addresses, separated by commas, that each receive a separate copy of every email
    *     of this kind.

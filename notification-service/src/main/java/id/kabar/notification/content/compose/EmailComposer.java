@@ -123,7 +123,7 @@ public class EmailComposer {
    *
    * @param mayBeLarge whether its templates have their full limits, or that of a small lane
    * @throws UnreadableRecord if the event is invalid or its data has expired
-   * @throws RenderFailed if the templates yield no email for it
+   * @throws id.kabar.notification.content.RenderFailed if the templates yield no email for it
    * @throws id.kabar.notification.orderservice.OrderLookupFailed if order-service does not return
    *     the personal fields or the message, or its list of corrected and erased orders after a
    *     restore
