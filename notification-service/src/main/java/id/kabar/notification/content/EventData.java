@@ -22,7 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
  * The fields of an event. Reading a required field throws {@link UnreadableRecord} if it is missing
  * or invalid. An invalid optional field counts as absent: it is no reason to withhold the email.
  *
- * <p>A plugin may call {@link #has}, {@link #text}, {@link #url}, {@link #money(String)}, {@link #time} and {@link #raw}. The other members are public only for the subpackages, and can change in any release.
+ * <p>A plugin may call {@link #has}, {@link #text}, {@link #url}, {@link #money(String)}, {@link
+ * #time} and {@link #raw}. The other members are public only for the subpackages, and can change in
+ * any release.
  */
 public final class EventData {
 

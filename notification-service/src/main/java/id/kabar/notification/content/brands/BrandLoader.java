@@ -57,7 +57,8 @@ final class BrandLoader {
 
   /** The variables against which the templates of a kind are validated. */
   private Map<String, Object> example(EmailKind kind, Object data) {
-    var example = TemplateVariables.of(kind, new EventData(Examples.of(kind)), defaults.variables());
+    var example =
+        TemplateVariables.of(kind, new EventData(Examples.of(kind)), defaults.variables());
     example.put("data", data);
     example.replace("adjustments", List.of(), ADJUSTMENTS);
     example.replace("includedAdjustments", List.of(), ADJUSTMENTS);

@@ -48,7 +48,8 @@ public class Templates {
   private static final Duration FRESH = Duration.ofMillis(100);
 
   /** What one email is made from. */
-  public record Selection(Branding branding, EmailTemplate template, List<Attachment> attachments) {}
+  public record Selection(
+      Branding branding, EmailTemplate template, List<Attachment> attachments) {}
 
   private final Set<String> classKinds;
   private final Branding branding;

@@ -61,7 +61,8 @@ public class EmailRenderer {
     return render(kind, event, selection, mayBeLarge);
   }
 
-  public Email render(EmailKind kind, EventData event, Templates.Selection selection, boolean mayBeLarge) {
+  public Email render(
+      EmailKind kind, EventData event, Templates.Selection selection, boolean mayBeLarge) {
     EmailTemplate template = selection.template();
     if (event.isRequested()
         && !event.has("secret")

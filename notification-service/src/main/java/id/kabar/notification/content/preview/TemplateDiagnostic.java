@@ -41,7 +41,8 @@ class TemplateDiagnostic implements Diagnostic {
     this.templates = templates;
     for (EmailKind kind : kinds.all()) {
       minimalExamples.put(
-          kind.name(), TemplateVariables.of(kind, new EventData(Examples.minimal(kind)), branding.variables()));
+          kind.name(),
+          TemplateVariables.of(kind, new EventData(Examples.minimal(kind)), branding.variables()));
     }
   }
 

@@ -31,8 +31,7 @@ final class AmountVariables {
     variables.put("totalAmount", total);
     variables.put("currency", currency.getCurrencyCode());
     variables.put(
-        "ambiguousCurrency",
-        new ValueFormats.CodeIfAmbiguous(currency, event.readerLocale()));
+        "ambiguousCurrency", new ValueFormats.CodeIfAmbiguous(currency, event.readerLocale()));
     variables.put("items", items);
     variables.put("hasItems", !items.isEmpty());
     variables.put("subtotal", new Money(subtotal, currency));
