@@ -36,7 +36,7 @@
 		<module>tools/service-client</module>
 		<module>tools/embedded-servers</module>
 		<module>tests/test-servers</module>
-		<module>libraries/email-formats</module>
+		<module>libraries/shared-rules</module>
 		<module>libraries/email-providers</module>
 		<module>libraries/operator-access</module>
 		<module>libraries/service-support</module>
@@ -177,7 +177,7 @@
 			</dependency>
 			<dependency>
 				<groupId>id.kabar</groupId>
-				<artifactId>email-formats</artifactId>
+				<artifactId>shared-rules</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -10,7 +10,7 @@ for service in order-service outbox-relay notification-service email-stub; do
   libraries=$(sed -z 's/\r\n //g' META-INF/MANIFEST.MF | grep -o 'lib/[^ ]*\.jar')
   for library in $libraries; do
     case $library in
-      lib/email-formats-* | lib/email-providers-* | lib/operator-access-* | lib/service-support-*) layer=own ;;
+      lib/shared-rules-* | lib/email-providers-* | lib/operator-access-* | lib/service-support-*) layer=own ;;
       *) layer=dependencies ;;
     esac
     cp "/services/$library" "/layers/$service/$layer/lib/"

@@ -45,7 +45,7 @@
 		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>email-formats</artifactId>
+			<artifactId>shared-rules</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>

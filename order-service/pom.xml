@@ -37,7 +37,7 @@
 		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>email-formats</artifactId>
+			<artifactId>shared-rules</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

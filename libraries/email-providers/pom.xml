@@ -20,7 +20,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>email-formats</artifactId>
+			<artifactId>shared-rules</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

@@ -62,7 +62,7 @@ stale() {
   is_built "$built" || return 0
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
-  modules="$1 libraries/email-formats libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers"
+  modules="$1 libraries/shared-rules libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers"
   case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/local-stack" ;; esac
   [ "$1" != notification-service ] || modules="$modules libraries/email-providers"
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)

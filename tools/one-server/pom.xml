@@ -26,7 +26,7 @@
 		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>email-formats</artifactId>
+			<artifactId>shared-rules</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>info.picocli</groupId>

@@ -215,7 +215,7 @@ class KabarScriptIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "libraries/email-formats",
+        "libraries/shared-rules",
         "libraries/operator-access",
         "libraries/service-support"
       })

@@ -10,7 +10,7 @@
 		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
-	<artifactId>email-formats</artifactId>
+	<artifactId>shared-rules</artifactId>
 	<description>Rules without Spring: MIME messages, file formats, email addresses in text, which connections require TLS, and which settings and templates are readable.</description>
 
 	<properties>
