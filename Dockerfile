@@ -15,7 +15,7 @@ ENV MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions -XX:Compi
 WORKDIR /build
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    ./mvnw package --projects order-service,outbox-relay,notification-service,email-stub,:aot-training,:fault-testing --also-make
+    ./mvnw package --projects order-service,outbox-relay,notification-service,email-stub,:developer-cli --also-make
 RUN sh docker/collect-jars.sh
 
 FROM scratch AS release

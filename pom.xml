@@ -46,9 +46,7 @@
 		<module>email-stub</module>
 		<module>tools/operator-cli</module>
 		<module>tools/one-server</module>
-		<module>tools/local-stack</module>
-		<module>tools/fault-testing</module>
-		<module>tools/aot-training</module>
+		<module>tools/developer-cli</module>
 		<module>tests/system-tests</module>
 	</modules>
 
@@ -137,11 +135,6 @@
 			</dependency>
 			<dependency>
 				<groupId>id.kabar</groupId>
-				<artifactId>aot-training</artifactId>
-				<version>${project.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>id.kabar</groupId>
 				<artifactId>operator-cli</artifactId>
 				<version>${project.version}</version>
 			</dependency>
@@ -152,12 +145,7 @@
 			</dependency>
 			<dependency>
 				<groupId>id.kabar</groupId>
-				<artifactId>local-stack</artifactId>
-				<version>${project.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>id.kabar</groupId>
-				<artifactId>fault-testing</artifactId>
+				<artifactId>developer-cli</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

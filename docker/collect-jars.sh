@@ -6,6 +6,4 @@ mkdir -p /kabar/services /kabar/lib
 for service in order-service outbox-relay notification-service email-stub; do
   cp -r "$service/target/lib" "$service/target/$service.jar" /kabar/services/
 done
-for tool in aot-training fault-testing; do
-  cp "tools/$tool/target/lib/"* "tools/$tool/target/$tool.jar" /kabar/lib/
-done
+cp tools/developer-cli/target/lib/* tools/developer-cli/target/developer-cli.jar /kabar/lib/

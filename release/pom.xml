@@ -19,15 +19,10 @@
 	</properties>
 
 	<dependencies>
-		<!-- The class path of the command -->
+		<!-- The class path of the command, and of the Dockerfile's AOT training -->
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>fault-testing</artifactId>
-		</dependency>
-		<!-- For the Dockerfile; the command has its libraries already -->
-		<dependency>
-			<groupId>id.kabar</groupId>
-			<artifactId>aot-training</artifactId>
+			<artifactId>developer-cli</artifactId>
 		</dependency>
 		<!-- Provided: their libraries go to services/lib, and the command needs none of those -->
 		<dependency>

@@ -67,9 +67,9 @@ jobs:
       - run: ./mvnw --batch-mode --fail-at-end verify
       - name: Test the script and the search for a stack's processes
         run: |
-          ./mvnw --batch-mode verify -pl :fault-testing -am -Dtest=CopiedStackTest -Dit.test=KabarScriptIT \
+          ./mvnw --batch-mode verify -pl :developer-cli -am -Dtest=CopiedStackTest -Dit.test=KabarScriptIT \
             -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
-          cd tools/fault-testing/target # Maven would not notice a renamed class
+          cd tools/developer-cli/target # Maven would not notice a renamed class
           ls surefire-reports/TEST-*.CopiedStackTest.xml failsafe-reports/TEST-*.KabarScriptIT.xml
       - if: failure()
         uses: actions/upload-artifact@v6

@@ -16,7 +16,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>fault-testing</artifactId>
+			<artifactId>developer-cli</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -51,7 +51,7 @@
 		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>fault-testing</artifactId>
+			<artifactId>developer-cli</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -16,7 +16,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>local-stack</artifactId>
+			<artifactId>developer-cli</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>info.picocli</groupId>

@@ -77,7 +77,7 @@
 		</dependency>
 		<dependency>
 			<groupId>id.kabar</groupId>
-			<artifactId>fault-testing</artifactId>
+			<artifactId>developer-cli</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<!-- Only so that Maven builds it first: its process is started, its classes are not used -->

@@ -123,7 +123,7 @@
 			<outputFileNameMapping>${artifact.artifactId}.${artifact.extension}</outputFileNameMapping>
 			<useProjectArtifact>false</useProjectArtifact>
 			<includes>
-				<include>id.kabar:fault-testing</include>
+				<include>id.kabar:developer-cli</include>
 				<include>id.kabar:one-server</include>
 			</includes>
 			<fileMode>0644</fileMode>
@@ -133,7 +133,7 @@
 			<scope>runtime</scope>
 			<useProjectArtifact>false</useProjectArtifact>
 			<excludes>
-				<exclude>id.kabar:fault-testing</exclude>
+				<exclude>id.kabar:developer-cli</exclude>
 				<exclude>id.kabar:one-server</exclude>
 			</excludes>
 			<fileMode>0644</fileMode>

@@ -18,7 +18,7 @@ git show "$commit:docs/reference/cli.md" | awk '
   /^#/ { if (line) print line; line = sub(/^#+ kabar /, "") ? $0 : "" }
   line && /^\| `-/ && match($0, /--[a-z0-9-]+(, --[a-z0-9-]+)*/) { names = substr($0, RSTART, RLENGTH); gsub(/,/, "", names); line = line " " names }
   line && sub(/^\[Common options[^ ]*/, "") { gsub(/[`,]/, ""); line = line $0 }
-  END { if (line) print line }' >"tools/fault-testing/$released/$commit-commands.txt"
+  END { if (line) print line }' >"tools/developer-cli/$released/$commit-commands.txt"
 
 git ls-tree -r --name-only "$commit" | grep -v /src/test/ |
   grep -E '/db/migration/.*\.sql$|^integrations/.*(/migrations/[0-9]|\.sql$)|^examples/sql/(postgresql|mysql)\.sql$' |

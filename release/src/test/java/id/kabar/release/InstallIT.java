@@ -152,7 +152,7 @@ class InstallIT {
             """
             set -eu
             tar xzf "$ARCHIVE" --strip-components=1 --exclude=services
-            rm lib/fault-testing.jar lib/local-stack-* lib/embedded-* lib/kafka*
+            rm lib/developer-cli.jar lib/embedded-* lib/kafka*
             XDG_CACHE_HOME=$PWD/cache bin/kabar init server --json --shop-name Toko --from toko@toko.example \\
               --currency EUR --time-zone UTC --provider smtp --smtp-host mail
             """);

@@ -23,7 +23,7 @@ class CiScriptsTest {
   /** Copies the scripts as a source archive has them, and replaces Maven by one that fails. */
   private static final String IN_AN_ARCHIVE =
       """
-      tar c .ci kabar tools/local-stack/build.sh | tar x -C "$1"
+      tar c .ci kabar tools/developer-cli/build.sh | tar x -C "$1"
       cd "$1"
       printf '#!/bin/sh\\nexit 1\\n' >mvnw
       chmod +x mvnw

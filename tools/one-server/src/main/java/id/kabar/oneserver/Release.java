@@ -35,7 +35,7 @@ public record Release(Path root, String version) {
     }
     Path start = Path.of("").toAbsolutePath();
     for (Path folder = start; folder != null; folder = folder.getParent()) {
-      if (Files.isDirectory(folder.resolve("tools/local-stack"))
+      if (Files.isDirectory(folder.resolve("tools/developer-cli"))
           && Files.isDirectory(folder.resolve("order-service"))) {
         return folder;
       }

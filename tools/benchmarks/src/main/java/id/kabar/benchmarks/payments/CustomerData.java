@@ -72,7 +72,7 @@ public final class CustomerData implements Workload {
             "-Xmx192m", // as in the script `kabar`
             "-Dkabar.checkout=" + bench.checkout(),
             "-cp",
-            bench.classPath("tools/fault-testing", "fault-testing.jar"),
+            bench.classPath("tools/developer-cli", "developer-cli.jar"),
             "id.kabar.cli.Kabar",
             "--orders-url=" + started.orders(),
             "--notifications-url=http://127.0.0.1:" + port,

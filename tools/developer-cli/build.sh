@@ -2,7 +2,7 @@
 # Sourced by ./kabar, which has set $checkout, $entry, $jar and $libraries: builds what is missing or older than its sources. No release has this.
 
 cli=tools/$entry
-own_libraries='service-client embedded-servers operator-cli one-server local-stack'
+own_libraries='service-client embedded-servers operator-cli one-server'
 parts='email-stub order-service outbox-relay notification-service'
 baselines='tools/outgrow tools/benchmarks/simple' # what only `bench` starts, beside the parts
 email_templates=notification-service/src/main/resources/email # operator-cli bundles them for `email export`
@@ -35,7 +35,7 @@ has_newer_pom() { # MODULE FILE: among the POMs that can change its libraries
   for other in "$checkout/pom.xml" "$1/pom.xml" "$checkout"/libraries/*/pom.xml; do
     [ ! "$other" -nt "$2" ] || return 0
   done
-  for other in $own_libraries; do
+  for other in $own_libraries developer-cli; do
     [ ! "$checkout/tools/$other/pom.xml" -nt "$2" ] || return 0
   done
   return 1
@@ -63,7 +63,7 @@ stale() {
   marker=$checkout/$1/target/kabar-built
   [ -f "$marker" ] || marker=$built
   modules="$1 libraries/shared-rules libraries/operator-access libraries/service-support tools/service-client tools/embedded-servers"
-  case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/local-stack" ;; esac
+  case $1 in "$cli" | tools/benchmarks) modules="$modules tools/operator-cli tools/one-server tools/developer-cli" ;; esac
   [ "$1" != notification-service ] || modules="$modules libraries/email-providers"
   sources=$(for module in $modules; do echo "$module/src/main $module/pom.xml"; done)
   [ "$1" != "$cli" ] || sources="$sources $email_templates"
@@ -117,7 +117,7 @@ starts_services() {
 # init and upgrade write files from the command's jar, and each chaos script begins with where.
 needs_current_cli() {
   case "$entry $* " in
-    'one-server'*' init '* | 'one-server'*' upgrade '* | 'fault-testing where '*) [ "${KABAR_BUILD:-}" != no ] ;;
+    'one-server'*' init '* | 'one-server'*' upgrade '* | 'developer-cli where '*) [ "${KABAR_BUILD:-}" != no ] ;;
     *) starts_services "$@" ;;
   esac
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CliReference {
 
   static final String REGENERATE =
-      "./mvnw test -pl tools/fault-testing -am -Dtest=CliReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dkabar.regenerate=true";
+      "./mvnw test -pl tools/developer-cli -am -Dtest=CliReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dkabar.regenerate=true";
 
   private static final String INTRODUCTION =
       """

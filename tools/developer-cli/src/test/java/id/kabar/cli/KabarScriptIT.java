@@ -38,7 +38,7 @@ class KabarScriptIT {
   private static final String BUILD = "the build was started";
 
   private static final String PARTS =
-      "tools/fault-testing email-stub order-service outbox-relay notification-service";
+      "tools/developer-cli email-stub order-service outbox-relay notification-service";
 
   private static final String ALL_MODULES = PARTS + " tools/operator-cli";
 
@@ -73,7 +73,7 @@ class KabarScriptIT {
   void helpIsGivenWithoutABuildWhereSourcesAreYounger() throws Exception {
     Path checkout = checkout("edited");
     takeBuilt(checkout);
-    Path source = checkout.resolve("tools/local-stack/src/main/New.java");
+    Path source = checkout.resolve("tools/developer-cli/src/main/New.java");
     Files.createDirectories(source.getParent());
     Files.createFile(source);
 
@@ -152,7 +152,7 @@ class KabarScriptIT {
     Run run = run(checkout("fresh"), Map.of(), "./kabar where >/dev/null");
 
     assertThat(run.output())
-        .containsSubsequence("Building tools/fault-testing", "\n  local-stack\n");
+        .containsSubsequence("Building tools/developer-cli", "\n  developer-cli\n");
   }
 
   @Test
@@ -191,12 +191,12 @@ class KabarScriptIT {
   @ValueSource(strings = {"--data backup status", "logs backup", "--folder", ""})
   void otherArgumentsSelectTheCompleteCommand(String command) throws Exception {
     assertThat(run(checkout("fresh"), Map.of(), "./kabar " + command).output())
-        .contains("Building tools/fault-testing;");
+        .contains("Building tools/developer-cli;");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "where, fault-testing, true",
+    "where, developer-cli, true",
     "upgrade, one-server, true",
     "backup, one-server, false"
   })
@@ -222,9 +222,9 @@ class KabarScriptIT {
   void changedLibraryCausesARebuild(String library) throws Exception {
     assertThat(CHECKOUT.resolve(library, "src/main")).isDirectory();
     Path checkout = checkout("pulled");
-    Path target = Files.createDirectories(checkout.resolve("tools/fault-testing/target"));
+    Path target = Files.createDirectories(checkout.resolve("tools/developer-cli/target"));
     Files.setLastModifiedTime(
-        emptyJar(target.resolve("fault-testing.jar")), FileTime.fromMillis(0));
+        emptyJar(target.resolve("developer-cli.jar")), FileTime.fromMillis(0));
     Files.createDirectories(checkout.resolve(library, "src/main"));
 
     assertThat(run(checkout, Map.of("KABAR_BUILD", ""), "./kabar where").output()).contains(BUILD);
@@ -268,7 +268,7 @@ class KabarScriptIT {
           order-service/src/main/resources/db/V2.sql     | order-service           |                         |
           order-service/src/main/resources/db            | order-service           | order-service           |
           order-service/pom.xml tests/model/pom.xml      | order-service           | order-service           | order-service
-          notification-service/src/main/resources/email  | tools/fault-testing notification-service | notification-service tools/operator-cli |
+          notification-service/src/main/resources/email  | tools/developer-cli notification-service | notification-service tools/operator-cli |
           pom.xml                                        | PARTS                   | PARTS tools/operator-cli | PARTS tools/operator-cli
           tools/operator-cli/pom.xml                     | PARTS                   | PARTS tools/operator-cli | PARTS tools/operator-cli
           """)
@@ -329,8 +329,8 @@ class KabarScriptIT {
 
   @ParameterizedTest
   @CsvSource({
-    "tools/fault-testing, fault-testing.jar, status",
-    "tools/fault-testing, lib/picocli.jar, status",
+    "tools/developer-cli, developer-cli.jar, status",
+    "tools/developer-cli, lib/picocli.jar, status",
     "tools/one-server, picocli.jar, backup",
     "order-service, lib/spring.jar, up"
   })
@@ -439,7 +439,7 @@ class KabarScriptIT {
   void proveKeepsTheClassArchiveOfTheOtherCommands() throws Exception {
     Path checkout = checkout("built");
     Path archive = takeBuilt(checkout);
-    Files.setLastModifiedTime(archive.resolveSibling("fault-testing.jar"), FileTime.fromMillis(0));
+    Files.setLastModifiedTime(archive.resolveSibling("developer-cli.jar"), FileTime.fromMillis(0));
     Files.setLastModifiedTime(archive, FileTime.fromMillis(1_000));
 
     assertThat(run(checkout, Map.of("KABAR_BUILD", "no"), "./kabar prove --list").code()).isZero();
@@ -452,7 +452,7 @@ class KabarScriptIT {
   void classArchiveIsRenewedIfOnlyALibraryHasChanged(long changed, boolean renewed)
       throws Exception {
     Path checkout = checkout("rebuilt");
-    Path jar = builtJar(checkout.resolve("tools/fault-testing"));
+    Path jar = builtJar(checkout.resolve("tools/developer-cli"));
     Path library = emptyJar(jar.resolveSibling("lib/one-server.jar"));
     Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
     Files.setLastModifiedTime(library.getParent(), FileTime.fromMillis(0));
@@ -528,14 +528,14 @@ class KabarScriptIT {
     Path checkout = Files.createDirectory(folder.resolve(name));
     Files.copy(
         CHECKOUT.resolve("kabar"), checkout.resolve("kabar"), StandardCopyOption.COPY_ATTRIBUTES);
-    for (String file : List.of("tools/local-stack/build.sh", "docs/reference/cli.md")) {
+    for (String file : List.of("tools/developer-cli/build.sh", "docs/reference/cli.md")) {
       Files.createDirectories(checkout.resolve(file).getParent());
       Files.copy(CHECKOUT.resolve(file), checkout.resolve(file));
     }
     Path build = checkout.resolve("mvnw");
     Files.writeString(
         build,
-        "#!/bin/sh\necho '[INFO] Building local-stack 0.3.0 [1/9]'\necho '[ERROR] %s'\nexit 1\n"
+        "#!/bin/sh\necho '[INFO] Building developer-cli 0.3.0 [1/9]'\necho '[ERROR] %s'\nexit 1\n"
             .formatted(BUILD));
     assertThat(build.toFile().setExecutable(true)).isTrue();
     return checkout;
@@ -543,9 +543,9 @@ class KabarScriptIT {
 
   /** Returns the class archive. */
   private Path takeBuilt(Path checkout) throws IOException {
-    Path built = CHECKOUT.resolve("tools/fault-testing/target");
-    Path target = Files.createDirectories(checkout.resolve("tools/fault-testing/target"));
-    Path jar = Files.copy(built.resolve("fault-testing.jar"), target.resolve("fault-testing.jar"));
+    Path built = CHECKOUT.resolve("tools/developer-cli/target");
+    Path target = Files.createDirectories(checkout.resolve("tools/developer-cli/target"));
+    Path jar = Files.copy(built.resolve("developer-cli.jar"), target.resolve("developer-cli.jar"));
     links.add(Files.createSymbolicLink(target.resolve("lib"), built.resolve("lib")));
     // An archive of classes that is as good as none; the script would make one for a later start.
     Path archive = target.resolve(ARCHIVE);

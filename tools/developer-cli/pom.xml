@@ -10,11 +10,11 @@
 		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
-	<artifactId>local-stack</artifactId>
-	<description>Everything on one machine without Docker, and the kabar commands that run it.</description>
+	<artifactId>developer-cli</artifactId>
+	<description>The complete kabar command: the local stack, the chaos and soak runs, the history check, and the AOT training of the images.</description>
 
 	<properties>
-		<cyclonedx.skip>true</cyclonedx.skip> <!-- no image has it -->
+		<cyclonedx.skip>true</cyclonedx.skip> <!-- no service's image has it -->
 	</properties>
 
 	<dependencies>
@@ -61,9 +61,23 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>com.tngtech.archunit</groupId>
+			<artifactId>archunit-junit6</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.awaitility</groupId>
 			<artifactId>awaitility</artifactId>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<plugins>
+			<plugin> <!-- ./kabar starts from plain jars: no unpacking, and the broker gets a class path of its own -->
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-dependency-plugin</artifactId>
+			</plugin>
+		</plugins>
+	</build>
 </project>
