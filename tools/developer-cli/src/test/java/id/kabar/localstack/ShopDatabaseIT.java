@@ -11,8 +11,10 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Tag("slow")
+@Isolated // UpIT replaces the checkout that it reads
 class ShopDatabaseIT {
 
   @Test

@@ -19,8 +19,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Compose and kind, with shell scripts in place of docker and kubectl. */
+@Isolated // it prints warnings, and other tests capture the output
 class LocalDeploymentTest {
 
   private static final String COMPOSE =
