@@ -1,5 +1,7 @@
 package id.kabar.orders;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -28,6 +30,8 @@ class ArchitectureTest {
   private static final Pattern SQL =
       Pattern.compile("(.*\")?(select|insert into|update \\w+|delete from|notify \\w+) ?.*");
 
+  private static final String REPORT = "id.kabar.orders.shopoutbox.report";
+
   private static final String[] USE_CASES = {
     "..orders.order.payment", "..orders.order.history", "..orders.order.correction"
   };
@@ -46,7 +50,7 @@ class ArchitectureTest {
       layeredArchitecture()
           .consideringOnlyDependenciesInLayers()
           .layer("entrances")
-          .definedBy("..orders.order.web", "..orders.report", "..orders.shopoutbox..")
+          .definedBy("..orders.order.web", "..orders.shopoutbox..")
           .layer("requests")
           .definedBy("..orders.order.request")
           .layer("use cases")
@@ -67,7 +71,7 @@ class ArchitectureTest {
           .resideInAPackage("id.kabar.orders.order")
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("id.kabar.orders.recovery");
+          .resideInAPackage("id.kabar.orders.intake.recovery");
 
   @ArchTest
   static final ArchRule outboxKnowsNoOrders =
@@ -76,14 +80,13 @@ class ArchitectureTest {
           .resideInAPackage("id.kabar.orders.outbox")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              "id.kabar.orders.order..", "id.kabar.orders.api", "id.kabar.orders.idempotency");
+          .resideInAnyPackage("id.kabar.orders.order..", "id.kabar.orders.api..");
 
   @ArchTest
   static final ArchRule idempotencyKnowsNoOrders =
       noClasses()
           .that()
-          .resideInAPackage("id.kabar.orders.idempotency")
+          .resideInAPackage("id.kabar.orders.api.idempotency")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("id.kabar.orders.order..", "id.kabar.orders.outbox");
@@ -100,7 +103,7 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "id.kabar.orders.order.request",
               "id.kabar.orders.order.web",
-              "id.kabar.orders.api",
+              "id.kabar.orders.api..",
               "org.springframework.http..",
               "io.swagger..");
 
@@ -108,14 +111,15 @@ class ArchitectureTest {
   static final ArchRule sharedUseCasesDependOnNeitherEntrance =
       noClasses()
           .that()
-          .resideInAnyPackage("id.kabar.orders.order.request", "id.kabar.orders.report")
+          .resideInAnyPackage("id.kabar.orders.order.request", REPORT)
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "id.kabar.orders.order.web",
-              "id.kabar.orders.shopoutbox..",
-              "jakarta.servlet..",
-              "org.springframework.web.bind..");
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "id.kabar.orders.order.web",
+                      "id.kabar.orders.shopoutbox..",
+                      "jakarta.servlet..",
+                      "org.springframework.web.bind..")
+                  .and(resideOutsideOfPackage(REPORT)));
 
   @ArchTest
   static final ArchRule nothingKnowsKafka =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.orders.customer.CustomerSql;
+import id.kabar.orders.values.customer.CustomerSql;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import java.sql.Connection;

@@ -2,7 +2,7 @@ package id.kabar.orders.email;
 
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 

@@ -1,6 +1,6 @@
 package id.kabar.orders.email;
 
-import id.kabar.orders.customer.CustomerSql;
+import id.kabar.orders.values.customer.CustomerSql;
 
 /** The statements of {@link EmailRequests} and {@link DataExpiry}. */
 final class EmailSql {

@@ -7,7 +7,7 @@ import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.TextRepair;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.support.mime.References;
 import java.util.List;
 import java.util.Map;

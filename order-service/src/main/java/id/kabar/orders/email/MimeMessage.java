@@ -2,7 +2,7 @@ package id.kabar.orders.email;
 
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.TextRepair;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.support.mime.RawMessage;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;

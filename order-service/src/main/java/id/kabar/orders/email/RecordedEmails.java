@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.attachment.MessageForm;
-import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.security.Caller;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

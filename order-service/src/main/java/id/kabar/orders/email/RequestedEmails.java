@@ -8,7 +8,9 @@ import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.SecretBodies;
 import id.kabar.orders.attachment.Attachments;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.intake.origin.Origin;
+import id.kabar.orders.intake.origin.RowOrigin;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
@@ -19,9 +21,7 @@ import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.EventPublisher;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.order.request.Warnings;
-import id.kabar.orders.origin.Origin;
-import id.kabar.orders.origin.RowOrigin;
-import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -43,7 +43,7 @@ import org.springframework.web.ErrorResponseException;
  */
 @Service
 @Transactional(noRollbackFor = {OrderRejection.class, ErrorResponseException.class})
-class RequestedEmails {
+public class RequestedEmails {
 
   private static final InvalidField ERASED =
       new InvalidField("to", "was erased at the customer's request, so no email is sent");
@@ -97,7 +97,7 @@ class RequestedEmails {
   }
 
   /** Also records when a row with a secret must lose its payload. */
-  Recorded<AcceptedEmail> requestByRow(SendEmail request, RowOrigin row) {
+  public Recorded<AcceptedEmail> requestByRow(SendEmail request, RowOrigin row) {
     Recorded<AcceptedEmail> email = request(request, row, List.of());
     if (request.isSecret()) {
       emails.addSecretRow(row.key().stored(), secretExpiry(request, row, clock.instant()));

@@ -1,8 +1,8 @@
 package id.kabar.orders.email;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.receipt.Details;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.receipt.Details;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

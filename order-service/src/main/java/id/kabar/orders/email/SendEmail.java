@@ -8,8 +8,8 @@ import id.kabar.orders.api.MayBeFuture;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.MessageForm;
 import id.kabar.orders.attachment.NewAttachments;
-import id.kabar.orders.customer.CustomerLocale;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.CustomerLocale;
+import id.kabar.orders.values.customer.EmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The body of {@code POST /emails}. */
-record SendEmail(
+public record SendEmail(
     @Schema(
             type = "string",
             description =

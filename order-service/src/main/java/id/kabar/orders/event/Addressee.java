@@ -1,7 +1,7 @@
 package id.kabar.orders.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import id.kabar.orders.outbox.Outbox;
-import id.kabar.orders.receipt.Details;
+import id.kabar.orders.values.receipt.Details;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

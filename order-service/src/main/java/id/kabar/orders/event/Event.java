@@ -1,7 +1,7 @@
 package id.kabar.orders.event;
 
-import id.kabar.orders.customer.PersonalFields;
 import id.kabar.orders.outbox.Outbox;
+import id.kabar.orders.values.customer.PersonalFields;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;

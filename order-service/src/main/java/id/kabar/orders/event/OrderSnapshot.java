@@ -2,9 +2,9 @@ package id.kabar.orders.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import id.kabar.orders.customer.CustomerName;
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.values.customer.CustomerName;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.receipt.Receipt;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

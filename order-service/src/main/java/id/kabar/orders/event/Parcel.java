@@ -2,7 +2,7 @@ package id.kabar.orders.event;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import id.kabar.orders.receipt.Details;
+import id.kabar.orders.values.receipt.Details;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

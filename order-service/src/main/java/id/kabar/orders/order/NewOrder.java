@@ -1,9 +1,9 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.customer.CustomerLocale;
-import id.kabar.orders.customer.CustomerName;
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.values.customer.CustomerLocale;
+import id.kabar.orders.values.customer.CustomerName;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.receipt.Receipt;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.receipt.Details;
+import id.kabar.orders.values.receipt.Details;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.event.EventIds;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

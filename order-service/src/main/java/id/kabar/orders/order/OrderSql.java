@@ -1,6 +1,6 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.customer.CustomerSql;
+import id.kabar.orders.values.customer.CustomerSql;
 
 /** The native queries of {@link Orders}. */
 final class OrderSql {

@@ -1,7 +1,7 @@
 package id.kabar.orders.order;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import jakarta.persistence.Embeddable;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package id.kabar.orders.order;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.security.Caller;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

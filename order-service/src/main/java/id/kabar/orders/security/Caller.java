@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;

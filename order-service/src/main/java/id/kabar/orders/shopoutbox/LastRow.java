@@ -1,7 +1,7 @@
 package id.kabar.orders.shopoutbox;
 
-import id.kabar.orders.origin.RowPosition;
-import id.kabar.orders.recovery.TableEnd;
+import id.kabar.orders.intake.origin.RowPosition;
+import id.kabar.orders.intake.recovery.TableEnd;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.OpenCorrection;

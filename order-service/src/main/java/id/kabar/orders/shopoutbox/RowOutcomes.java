@@ -1,7 +1,7 @@
 package id.kabar.orders.shopoutbox;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.recovery.RowOutcomeSql;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.recovery.RowOutcomeSql;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import jakarta.validation.constraints.NotNull;

@@ -2,16 +2,16 @@ package id.kabar.orders.shopoutbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.recovery.RowOutcomeSql;
-import id.kabar.orders.rejection.FailedRows;
-import id.kabar.orders.rejection.Report;
-import id.kabar.orders.report.Reports;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.recovery.RowOutcomeSql;
+import id.kabar.orders.intake.rejection.FailedRows;
+import id.kabar.orders.intake.rejection.Report;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.connection.SpareConnection;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import jakarta.annotation.PreDestroy;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import id.kabar.orders.api.Requests;
 import id.kabar.orders.attachment.NewAttachments;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

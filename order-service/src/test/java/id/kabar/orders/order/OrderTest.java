@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
-import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.Addressee;
 import id.kabar.orders.event.EmailRequested;
 import id.kabar.orders.event.EventPosition;
@@ -17,7 +16,8 @@ import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.request.GivenRequests;
-import id.kabar.orders.receipt.Details;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.receipt.Details;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package id.kabar.orders.order.correction;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.origin.RowPosition;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.origin.RowPosition;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package id.kabar.orders.order.correction;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.origin.RowOrigin;
-import id.kabar.orders.origin.RowPosition;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.origin.RowOrigin;
+import id.kabar.orders.intake.origin.RowPosition;
 
 /**
  * The row of the shop's outbox that reports a correction.

@@ -1,6 +1,6 @@
 package id.kabar.orders.order.correction;
 
-import id.kabar.orders.origin.RowKey;
+import id.kabar.orders.intake.origin.RowKey;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.List;

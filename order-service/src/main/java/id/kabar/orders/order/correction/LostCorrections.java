@@ -2,12 +2,12 @@ package id.kabar.orders.order.correction;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.origin.RowPosition;
+import id.kabar.orders.intake.recovery.ChangeType;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Orders;
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.origin.RowPosition;
-import id.kabar.orders.recovery.ChangeType;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

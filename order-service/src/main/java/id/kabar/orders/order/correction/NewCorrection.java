@@ -1,6 +1,6 @@
 package id.kabar.orders.order.correction;
 
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,16 +2,16 @@ package id.kabar.orders.order.correction;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.origin.RowPosition;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
 import id.kabar.orders.order.OrderSelector;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.origin.RowPosition;
-import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package id.kabar.orders.order.history;
 
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.attachment.NewAttachments;
-import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.Event;
+import id.kabar.orders.intake.origin.Origin;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.order.Recorded;
-import id.kabar.orders.origin.Origin;
 import id.kabar.orders.outbox.Outbox;
-import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.values.customer.EmailAddress;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.NewRefund;
 import id.kabar.orders.order.Order;
-import id.kabar.orders.receipt.Details;
+import id.kabar.orders.values.receipt.Details;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import java.time.Instant;

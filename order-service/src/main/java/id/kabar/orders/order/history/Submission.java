@@ -1,7 +1,7 @@
 package id.kabar.orders.order.history;
 
 import id.kabar.orders.attachment.NewAttachments;
-import id.kabar.orders.origin.Origin;
+import id.kabar.orders.intake.origin.Origin;
 import org.jspecify.annotations.Nullable;
 
 /** What accompanies a report to its event, whatever its kind. */

@@ -1,16 +1,16 @@
 package id.kabar.orders.order.payment;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
+import id.kabar.orders.intake.origin.Origin;
+import id.kabar.orders.intake.origin.RowOrigin;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Orders;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.correction.OrderCorrections;
 import id.kabar.orders.order.history.OrderEvents;
-import id.kabar.orders.origin.Origin;
-import id.kabar.orders.origin.RowOrigin;
-import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.time.Clock;
 import java.util.UUID;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package id.kabar.orders.order.payment;
 
-import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderPaid;
+import id.kabar.orders.intake.origin.Origin;
 import id.kabar.orders.order.Cancellation;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.NewOrder;
@@ -14,7 +14,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.order.history.Submission;
-import id.kabar.orders.origin.Origin;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import id.kabar.orders.api.FolderName;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.NewAttachments;
-import id.kabar.orders.customer.EmailAddress;
+import id.kabar.orders.values.customer.EmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package id.kabar.orders.order.request;
 
 import id.kabar.orders.api.InvalidField;
-import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.event.ParcelEvent;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Recorded;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,9 +2,9 @@ package id.kabar.orders.order.web;
 
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.order.correction.AddressChanges;
 import id.kabar.orders.order.correction.AddressState;
-import id.kabar.orders.recovery.RecoveryState;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -2,11 +2,11 @@ package id.kabar.orders.order.web;
 
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.ValidBody;
+import id.kabar.orders.intake.recovery.TableEnd;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.request.CorrectAddress;
 import id.kabar.orders.order.request.OrderRequests;
-import id.kabar.orders.recovery.TableEnd;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;

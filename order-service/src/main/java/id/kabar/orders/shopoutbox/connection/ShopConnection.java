@@ -1,6 +1,6 @@
 package id.kabar.orders.shopoutbox.connection;
 
-import id.kabar.orders.origin.RowKey;
+import id.kabar.orders.intake.origin.RowKey;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.sql.Connection;
 import java.sql.ResultSet;

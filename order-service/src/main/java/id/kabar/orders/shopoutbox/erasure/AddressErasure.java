@@ -3,9 +3,9 @@ package id.kabar.orders.shopoutbox.erasure;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

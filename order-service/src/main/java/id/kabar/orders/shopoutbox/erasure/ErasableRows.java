@@ -2,13 +2,13 @@ package id.kabar.orders.shopoutbox.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.recovery.ChangeType;
-import id.kabar.orders.rejection.Report;
-import id.kabar.orders.report.AddressHash;
-import id.kabar.orders.report.Reports;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.recovery.ChangeType;
+import id.kabar.orders.intake.rejection.Report;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.report.AddressHash;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Payload;
 import id.kabar.orders.shopoutbox.table.Row;

@@ -1,10 +1,10 @@
 package id.kabar.orders.shopoutbox.erasure;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.shopoutbox.erasure.AddressErasure.Request;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
 import id.kabar.orders.shopoutbox.table.Payload;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,13 +2,13 @@ package id.kabar.orders.shopoutbox.erasure;
 
 import static id.kabar.orders.shopoutbox.table.Schedule.AT_ONCE;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Row;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.sql.Types;
 import java.util.HashSet;
 import java.util.Set;

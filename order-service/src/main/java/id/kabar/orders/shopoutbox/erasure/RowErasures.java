@@ -1,12 +1,12 @@
 package id.kabar.orders.shopoutbox.erasure;
 
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
-import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.erasure.AddressErasure.Request;
+import id.kabar.orders.shopoutbox.report.Reports;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package id.kabar.orders.shopoutbox.reading;
 
-import id.kabar.orders.origin.RowOrigin;
-import id.kabar.orders.recovery.RecoveryState;
-import id.kabar.orders.report.Outcome;
-import id.kabar.orders.report.RelatedRow;
-import id.kabar.orders.report.Reports;
+import id.kabar.orders.intake.origin.RowOrigin;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.connection.Fault;
+import id.kabar.orders.shopoutbox.report.Outcome;
+import id.kabar.orders.shopoutbox.report.RelatedRow;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Row;

@@ -1,7 +1,5 @@
 package id.kabar.orders.shopoutbox.reading;
 
-import id.kabar.orders.report.RelatedRow;
-import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
@@ -12,6 +10,8 @@ import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import id.kabar.orders.shopoutbox.recovery.DoneRows;
 import id.kabar.orders.shopoutbox.recovery.LostRows;
+import id.kabar.orders.shopoutbox.report.RelatedRow;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.secret.SecretRows;
 import java.util.List;
 import java.util.Optional;

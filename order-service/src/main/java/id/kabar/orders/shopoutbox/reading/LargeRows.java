@@ -1,6 +1,6 @@
 package id.kabar.orders.shopoutbox.reading;
 
-import id.kabar.orders.origin.RowKey;
+import id.kabar.orders.intake.origin.RowKey;
 import id.kabar.orders.shopoutbox.table.Row;
 import java.util.HashMap;
 import java.util.Map;

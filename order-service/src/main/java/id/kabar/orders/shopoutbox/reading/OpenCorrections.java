@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
-import id.kabar.orders.report.RelatedRow;
-import id.kabar.orders.report.RelatedRow.Kind;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.report.RelatedRow;
+import id.kabar.orders.shopoutbox.report.RelatedRow.Kind;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.OpenCorrection;
 import id.kabar.orders.shopoutbox.table.Row;

@@ -1,6 +1,6 @@
 package id.kabar.orders.shopoutbox.reading;
 
-import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;

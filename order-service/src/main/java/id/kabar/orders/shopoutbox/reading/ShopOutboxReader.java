@@ -1,12 +1,12 @@
 package id.kabar.orders.shopoutbox.reading;
 
-import id.kabar.orders.recovery.RecoveryState;
-import id.kabar.orders.report.Reports;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
 import id.kabar.orders.shopoutbox.recovery.LostRows;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Taken;
 import java.util.HashSet;

@@ -2,9 +2,9 @@ package id.kabar.orders.shopoutbox.reading;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Mark;
 import id.kabar.orders.shopoutbox.table.Payload;
 import id.kabar.orders.shopoutbox.table.Row;

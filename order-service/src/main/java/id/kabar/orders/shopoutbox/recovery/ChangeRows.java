@@ -3,8 +3,8 @@ package id.kabar.orders.shopoutbox.recovery;
 import static id.kabar.orders.shopoutbox.connection.KabarUnavailable.inKabar;
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.orders.recovery.ChangeType;
-import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.ChangeType;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;

@@ -1,7 +1,7 @@
 package id.kabar.orders.shopoutbox.recovery;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.recovery.ChangeType;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.recovery.ChangeType;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.sql.ResultSet;

@@ -1,11 +1,11 @@
 package id.kabar.orders.shopoutbox.secret;
 
 import id.kabar.orders.api.SecretBodies;
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.report.Reports;
+import id.kabar.orders.intake.origin.RowKey;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Payload;
 import java.time.Instant;
 import java.util.HashMap;

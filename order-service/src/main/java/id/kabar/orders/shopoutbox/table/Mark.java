@@ -1,8 +1,8 @@
 package id.kabar.orders.shopoutbox.table;
 
-import id.kabar.orders.report.AddressHash;
-import id.kabar.orders.report.Outcome;
-import id.kabar.orders.report.Reports;
+import id.kabar.orders.shopoutbox.report.AddressHash;
+import id.kabar.orders.shopoutbox.report.Outcome;
+import id.kabar.orders.shopoutbox.report.Reports;
 import java.sql.Types;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package id.kabar.orders.shopoutbox.table;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.report.AddressHash;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.shopoutbox.report.AddressHash;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 

@@ -3,9 +3,9 @@ package id.kabar.orders.shopoutbox.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.api.TypedText;
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.report.AddressHash;
-import id.kabar.orders.report.RelatedRow;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.shopoutbox.report.AddressHash;
+import id.kabar.orders.shopoutbox.report.RelatedRow;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;

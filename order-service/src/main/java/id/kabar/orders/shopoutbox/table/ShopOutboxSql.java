@@ -1,6 +1,6 @@
 package id.kabar.orders.shopoutbox.table;
 
-import id.kabar.orders.recovery.RowOutcomeSql;
+import id.kabar.orders.intake.recovery.RowOutcomeSql;
 
 /**
  * The statements for all databases. {@link Dialect} expands {@code NOW}, {@code STORES_UTF8},

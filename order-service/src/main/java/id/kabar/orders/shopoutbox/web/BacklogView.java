@@ -2,7 +2,7 @@ package id.kabar.orders.shopoutbox.web;
 
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.orders.recovery.RecoveryState.UncheckedPeriod;
+import id.kabar.orders.intake.recovery.RecoveryState.UncheckedPeriod;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -1,8 +1,8 @@
 package id.kabar.orders.shopoutbox.web;
 
 import id.kabar.orders.api.Problem;
-import id.kabar.orders.recovery.RecoveryState;
-import id.kabar.orders.rejection.RejectedReports;
+import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.intake.rejection.RejectedReports;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
 import io.swagger.v3.oas.annotations.Operation;

@@ -2,8 +2,8 @@ package id.kabar.orders.order.correction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.origin.RowPosition;
+import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.origin.RowPosition;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -3,10 +3,10 @@ package id.kabar.orders.order.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.api.Requests;
-import id.kabar.orders.customer.CustomerName;
-import id.kabar.orders.origin.Origin;
-import id.kabar.orders.receipt.Item;
-import id.kabar.orders.receipt.Receipt;
+import id.kabar.orders.intake.origin.Origin;
+import id.kabar.orders.values.customer.CustomerName;
+import id.kabar.orders.values.receipt.Item;
+import id.kabar.orders.values.receipt.Receipt;
 import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -3,9 +3,9 @@ package id.kabar.orders.order.request;
 import id.kabar.orders.api.FieldDefault;
 import id.kabar.orders.api.Requests;
 import id.kabar.orders.event.Parcel;
+import id.kabar.orders.intake.origin.Origin;
 import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.NewRefund;
-import id.kabar.orders.origin.Origin;
 
 /** Request defaults and converted request bodies, without a Spring context. */
 public final class GivenRequests {

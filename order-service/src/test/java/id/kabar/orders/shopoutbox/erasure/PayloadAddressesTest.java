@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.api.JsonBodies;
-import id.kabar.orders.customer.EmailAddress;
-import id.kabar.orders.customer.ErasedAddress;
 import id.kabar.orders.shopoutbox.table.Payload;
+import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.orders.values.customer.ErasedAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import id.kabar.orders.origin.RowKey;
-import id.kabar.orders.report.Outcome;
+import id.kabar.orders.intake.origin.RowKey;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.report.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

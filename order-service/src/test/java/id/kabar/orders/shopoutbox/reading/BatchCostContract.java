@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.api.AttachmentAccess;
 import id.kabar.orders.attachment.GivenAttachments;
-import id.kabar.orders.report.Reports;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
-import id.kabar.orders.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.RowOutcomes;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.event.EventIds;
-import id.kabar.orders.report.Outcome;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
+import id.kabar.orders.shopoutbox.report.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.attachment.GivenAttachments;
-import id.kabar.orders.customer.EmailAddress;
 import id.kabar.orders.email.GivenMessages;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.erasure.RowErasures;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+import id.kabar.orders.values.customer.EmailAddress;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

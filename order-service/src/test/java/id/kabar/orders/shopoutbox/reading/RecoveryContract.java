@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
-import id.kabar.orders.recovery.RecoveryState;
-import id.kabar.orders.report.Outcome;
+import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.recovery.LostRows;
+import id.kabar.orders.shopoutbox.report.Outcome;
 import id.kabar.orders.shopoutbox.table.Taken;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package id.kabar.orders.shopoutbox.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.orders.report.AddressHash;
+import id.kabar.orders.shopoutbox.report.AddressHash;
 import id.kabar.orders.shopoutbox.table.Row;
 import id.kabar.orders.shopoutbox.table.Schedule;
 import java.time.Duration;

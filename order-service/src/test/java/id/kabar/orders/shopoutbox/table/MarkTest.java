@@ -3,8 +3,8 @@ package id.kabar.orders.shopoutbox.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import id.kabar.orders.report.AddressHash;
-import id.kabar.orders.report.Outcome;
+import id.kabar.orders.shopoutbox.report.AddressHash;
+import id.kabar.orders.shopoutbox.report.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

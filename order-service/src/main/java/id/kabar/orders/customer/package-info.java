@@ -1,5 +1,0 @@
-/** A customer's address, name and locale: parsed once, and kept out of logs. */
-@NullMarked
-package id.kabar.orders.customer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Serves the checks of {@code kabar doctor}. A feature's own checks live with that feature. */
-@NullMarked
-package id.kabar.orders.diagnostics;
-
-import org.jspecify.annotations.NullMarked;

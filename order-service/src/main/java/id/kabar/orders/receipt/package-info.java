@@ -1,5 +1,0 @@
-/** The optional details of an order that its emails show: items, charges and template data. */
-@NullMarked
-package id.kabar.orders.receipt;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Keeps the requests and the rows of the shop's outbox that were rejected, because their customers
- * got no email. A rejected order or payment can also withhold the later rows of its number.
- */
-@NullMarked
-package id.kabar.orders.rejection;
-
-import org.jspecify.annotations.NullMarked;

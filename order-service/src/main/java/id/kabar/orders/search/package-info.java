@@ -1,7 +1,0 @@
-/**
- * Finds orders and emails by what support staff type, and names the recipients of listed emails.
- */
-@NullMarked
-package id.kabar.orders.search;
-
-import org.jspecify.annotations.NullMarked;
