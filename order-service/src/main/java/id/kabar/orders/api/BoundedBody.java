@@ -34,8 +34,6 @@ final class BoundedBody {
    */
   static final int MAX_ENCODED_BYTES = 10 * 1024 * 1024;
 
-  static final String FIELD = "attachments";
-
   private static final String MESSAGE = "message";
 
   /** Also matches the usual misspellings. */
@@ -81,7 +79,9 @@ final class BoundedBody {
           throw tooLarge(limit);
         }
         if (token == JsonToken.PROPERTY_NAME && parser.streamReadContext().getNestingDepth() == 1) {
-          inFiles = FIELD.equals(parser.currentName()) || MESSAGE.equals(parser.currentName());
+          inFiles =
+              AttachmentAccess.FIELD.equals(parser.currentName())
+                  || MESSAGE.equals(parser.currentName());
         } else if (inFiles
             && token == JsonToken.VALUE_STRING
             && read(parser, buffer) > LONG_STRING) {
@@ -129,7 +129,7 @@ final class BoundedBody {
    * it releases them, so that they leave the heap when they are decoded.
    */
   JsonNode withFiles(JsonNode tree) {
-    tree.path(FIELD).forEach(this::restore);
+    tree.path(AttachmentAccess.FIELD).forEach(this::restore);
     restore(tree.path(MESSAGE));
     restore(tree.path(MESSAGE).path("headers"));
     stringsByDigest.clear();

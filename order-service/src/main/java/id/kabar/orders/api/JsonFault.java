@@ -21,7 +21,7 @@ final class JsonFault {
     String name = fault.processor() instanceof JsonParser parser ? outermostName(parser) : null;
     if (name != null) {
       String hint =
-          name.equals(BoundedBody.FIELD) ? "; escape or remove the line breaks of Base64" : "";
+          name.equals(AttachmentAccess.FIELD) ? "; escape or remove the line breaks of Base64" : "";
       problem.setProperty(
           "errors", List.of(new InvalidField(name, "has malformed JSON in or after it" + hint)));
     }

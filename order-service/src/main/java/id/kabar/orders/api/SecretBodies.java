@@ -50,7 +50,7 @@ public final class SecretBodies {
   public static boolean removeSecret(JsonNode body) {
     boolean secret = isSecret(body);
     if (secret) {
-      body.asObject().remove(List.of("data", BoundedBody.FIELD));
+      body.asObject().remove(List.of("data", AttachmentAccess.FIELD));
     }
     return (body instanceof ObjectNode fields && fields.remove("message") != null) || secret;
   }

@@ -33,7 +33,7 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
 
   private static final InvalidField MULTIPART =
       new InvalidField(
-          BoundedBody.FIELD,
+          AttachmentAccess.FIELD,
           "must not be a multipart upload; send a JSON body with \"attachments\": [{\"name\": ..., \"content\": ...}], and the content in Base64");
 
   private final JacksonJsonHttpMessageConverter converter;
@@ -105,7 +105,7 @@ class ValidBodyResolver implements HandlerMethodArgumentResolver, WebMvcConfigur
 
   private static JsonNode rejectMisnamedFiles(JsonNode body) {
     for (String name : body.propertyNames()) {
-      if (!name.equals(BoundedBody.FIELD) && BoundedBody.LIKE_FIELD.matcher(name).matches()) {
+      if (!name.equals(AttachmentAccess.FIELD) && BoundedBody.LIKE_FIELD.matcher(name).matches()) {
         throw new InvalidRequest(
             List.of(new InvalidField(name, "must be named attachments, and be an array of files")));
       }

@@ -20,12 +20,12 @@ import tools.jackson.databind.json.JsonMapper;
         "The finished content, sent without a template. Subject, text and html may have 1 MiB together")
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 record FieldsMessage(
-    @Schema(example = "Your order 1042", maxLength = MessageReader.MAX_SUBJECT) String subject,
+    @Schema(example = "Your order 1042", maxLength = NewMessage.MAX_SUBJECT) String subject,
     @Schema(description = "Derived from html if omitted") @Nullable String text,
     @Schema(description = "Derived from text if omitted") @Nullable String html,
     @Schema(
             description = "The sender's display name; the brand's if omitted",
-            maxLength = MessageReader.MAX_NAME)
+            maxLength = FieldsMessage.MAX_NAME)
         @Nullable String fromName,
     @Schema(
             description = "One address, with or without a name; the brand's if omitted",
@@ -36,6 +36,8 @@ record FieldsMessage(
                 "List-Unsubscribe, List-Unsubscribe-Post, Precedence, In-Reply-To, References and X-Track")
         @Nullable Map<String, String> headers)
     implements NewMessage {
+
+  static final int MAX_NAME = 100;
 
   private static final Pattern CID_URL = Pattern.compile("(?i)[\"'=(]cid:([^\\s\"'<>)]{1,765})");
 

@@ -28,9 +28,6 @@ import tools.jackson.databind.JsonNode;
 @Component
 class MessageReader implements FieldReader<NewMessage> {
 
-  static final String NO_SUBJECT = "(no subject)";
-  static final int MAX_SUBJECT = 500;
-  static final int MAX_NAME = 100;
   private static final int MAX_BYTES = 1024 * 1024;
 
   private static final List<String> FIELDS =
@@ -92,15 +89,15 @@ class MessageReader implements FieldReader<NewMessage> {
             name -> fields.reject(path + "." + name, "is not a known field; " + adviceOn(name)));
     var message = new Given(value, path, fields);
     requireRoomFor(message.string("subject"), message.string("text"), message.string("html"));
-    String subject = message.line("subject", NOT_IN_A_LINE, MAX_SUBJECT);
+    String subject = message.line("subject", NOT_IN_A_LINE, NewMessage.MAX_SUBJECT);
     if (subject == null) {
-      message.warn("subject", "is missing, so the email shows " + NO_SUBJECT);
+      message.warn("subject", "is missing, so the email shows " + NewMessage.NO_SUBJECT);
     }
     return new FieldsMessage(
-        Objects.requireNonNullElse(subject, NO_SUBJECT),
+        Objects.requireNonNullElse(subject, NewMessage.NO_SUBJECT),
         message.body("text"),
         message.body("html"),
-        message.line("fromName", NOT_IN_A_NAME, MAX_NAME),
+        message.line("fromName", NOT_IN_A_NAME, FieldsMessage.MAX_NAME),
         replyTo(value.path("replyTo"), warning -> message.warn("replyTo", warning)),
         headers(value.path("headers"), warning -> message.warn("headers", warning)));
   }

@@ -27,9 +27,7 @@ public record MimeMessage(
   @Override
   public String subject() {
     String subject = mime.text("Subject");
-    return subject.isEmpty()
-        ? MessageReader.NO_SUBJECT
-        : TextRepair.shortened(subject, MessageReader.MAX_SUBJECT, _ -> {});
+    return subject.isEmpty() ? NO_SUBJECT : TextRepair.shortened(subject, MAX_SUBJECT, _ -> {});
   }
 
   @Override

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
     oneOf = {FieldsMessage.class, MimeMessage.class})
 sealed interface NewMessage permits FieldsMessage, MimeMessage {
 
+  String NO_SUBJECT = "(no subject)";
+  int MAX_SUBJECT = 500;
+
   /** One decoded line that is not empty. */
   String subject();
 

@@ -82,6 +82,10 @@ record AccessSettings(
    */
   record Key(@DefaultValue List<String> hashes, @DefaultValue List<String> scopes) {
 
+    /** No JWT starts like this. */
+    static final String PREFIX = "kabar_";
+
+    private static final Pattern HASH = Pattern.compile("sha256:[0-9a-f]{64}");
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     Key {
@@ -117,10 +121,10 @@ record AccessSettings(
       if (hashes.isEmpty()) {
         throw new IllegalArgumentException(setting + ".hashes is missing or empty." + fix);
       }
-      if (hashes.stream().anyMatch(hash -> hash.contains(ApiKeys.PREFIX))) {
+      if (hashes.stream().anyMatch(hash -> hash.contains(PREFIX))) {
         throw new IllegalArgumentException(setting + ".hashes contains a key, not its hash." + fix);
       }
-      if (!hashes.stream().allMatch(ApiKeys.HASH.asMatchPredicate())) {
+      if (!hashes.stream().allMatch(HASH.asMatchPredicate())) {
         throw new IllegalArgumentException(setting + ".hashes contains an invalid hash." + fix);
       }
       String choice = " Choose from " + String.join(", ", Scope.names()) + ".";

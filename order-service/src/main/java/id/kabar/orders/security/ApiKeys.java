@@ -19,12 +19,7 @@ import org.springframework.security.oauth2.server.resource.introspection.OpaqueT
  */
 final class ApiKeys implements OpaqueTokenIntrospector {
 
-  /** No JWT starts like this. */
-  static final String PREFIX = "kabar_";
-
-  static final Pattern HASH = Pattern.compile("sha256:[0-9a-f]{64}");
-
-  private static final Pattern KEY = Pattern.compile(PREFIX + "[A-Za-z0-9]{43}");
+  private static final Pattern KEY = Pattern.compile(AccessSettings.Key.PREFIX + "[A-Za-z0-9]{43}");
 
   private final Map<String, AccessSettings.Key> keys;
 
@@ -37,7 +32,9 @@ final class ApiKeys implements OpaqueTokenIntrospector {
   public OAuth2AuthenticatedPrincipal introspect(String token) {
     if (!KEY.matcher(token).matches()) {
       throw new BadOpaqueTokenException(
-          "It is not an API key, which is " + PREFIX + " followed by 43 letters and digits.");
+          "It is not an API key, which is "
+              + AccessSettings.Key.PREFIX
+              + " followed by 43 letters and digits.");
     }
     byte[] presented = hash(token).getBytes(UTF_8);
     return keys.entrySet().stream()

@@ -35,7 +35,7 @@ final class BearerTokens implements AuthenticationManager {
   public Authentication authenticate(Authentication request) {
     String token = ((BearerTokenAuthenticationToken) request).getToken();
     AuthenticationProvider provider =
-        jwts == null || token.startsWith(ApiKeys.PREFIX) ? keys : jwts;
+        jwts == null || token.startsWith(AccessSettings.Key.PREFIX) ? keys : jwts;
     return requireNonNull(provider.authenticate(request));
   }
 

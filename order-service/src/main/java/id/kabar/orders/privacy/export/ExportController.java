@@ -75,7 +75,7 @@ class ExportController {
 
   private static EmailAddress customerAddress(String typed) {
     EmailAddress address = EmailAddress.readStored(typed);
-    if (address.mailbox().endsWith(Exports.PLACEHOLDERS)) {
+    if (address.mailbox().endsWith(OtherAddresses.PLACEHOLDERS)) {
       throw new InvalidValue("is a placeholder of many customers; give the customer's own");
     }
     return address;

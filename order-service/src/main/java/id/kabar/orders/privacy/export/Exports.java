@@ -36,8 +36,6 @@ import tools.jackson.databind.util.RawValue;
 @Service
 class Exports {
 
-  static final String PLACEHOLDERS = "@kabar.invalid";
-
   private static final int MAX_ROWS = 1000;
 
   /** A page ends with the entry that exceeds this. */

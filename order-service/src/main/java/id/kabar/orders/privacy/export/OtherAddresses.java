@@ -18,6 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class OtherAddresses {
 
+  static final String PLACEHOLDERS = "@kabar.invalid";
+
   private static final String HIDDEN = "(another address)";
 
   private static final Pattern ANY_ADDRESS =
@@ -27,7 +29,7 @@ final class OtherAddresses {
   private OtherAddresses() {}
 
   static String hide(String json, List<String> former, EmailAddress customer) {
-    if (former.stream().anyMatch(it -> it.endsWith(Exports.PLACEHOLDERS))) {
+    if (former.stream().anyMatch(it -> it.endsWith(PLACEHOLDERS))) {
       // Only its digest is left, so any address but the customer's may be the former one.
       Pattern own = Pattern.compile(new StoredAddress(customer.spellings()).pattern());
       return replaceTexts(
