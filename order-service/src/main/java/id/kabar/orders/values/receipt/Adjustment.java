@@ -16,8 +16,8 @@ public record Adjustment(
             description = "In the currency's minor unit; negative if it lowers the total",
             example = "-500000")
         @NotNull
-        @Min(-Receipt.MAX_AMOUNT)
-        @Max(Receipt.MAX_AMOUNT)
+        @Min(-Limits.MAX_AMOUNT)
+        @Max(Limits.MAX_AMOUNT)
         Long amount,
     @Schema(description = "Whether the prices already include it, so that it is only shown")
         @Nullable Boolean included) {

@@ -28,13 +28,13 @@ public record Item(
             description =
                 "The price of one unit, in the currency's minor unit; negative for a voucher. An order's item needs this or lineAmount",
             example = "7000000")
-        @Min(-Receipt.MAX_AMOUNT)
-        @Max(Receipt.MAX_AMOUNT)
+        @Min(-Limits.MAX_AMOUNT)
+        @Max(Limits.MAX_AMOUNT)
         @Nullable Long unitAmount,
     @Schema(example = "KG-250") @Cosmetic(max = 100) @Nullable String sku,
     @Schema(description = "What the shop charges for the whole line; printed as given")
-        @Min(-Receipt.MAX_AMOUNT)
-        @Max(Receipt.MAX_AMOUNT)
+        @Min(-Limits.MAX_AMOUNT)
+        @Max(Limits.MAX_AMOUNT)
         @Nullable Long lineAmount,
     @Schema(description = "The unit of the quantity, such as kg") @Cosmetic(max = 20)
         @Nullable String unit,

@@ -13,7 +13,7 @@ final class Items {
 
   private static final int MAX_SHOWN = 500;
 
-  /** Leaves room for the largest adjustments and data within {@link Receipt#MAX_BYTES}. */
+  /** Leaves room for the largest adjustments and data within {@link Limits#MAX_BYTES}. */
   private static final int SHORTENED_BYTES = 140 * 1024;
 
   private Items() {}
@@ -28,8 +28,8 @@ final class Items {
         fields.warn(path + ".quantity", "is missing, so emails show 1");
         item = item.with(BigDecimal.ONE, item.unitAmount(), item.lineAmount());
       }
-      if (item.amount().abs().compareTo(BigInteger.valueOf(Receipt.MAX_AMOUNT)) > 0) {
-        fields.reject(path + ".unitAmount", "times quantity must be at most " + Receipt.MAX_AMOUNT);
+      if (item.amount().abs().compareTo(BigInteger.valueOf(Limits.MAX_AMOUNT)) > 0) {
+        fields.reject(path + ".unitAmount", "times quantity must be at most " + Limits.MAX_AMOUNT);
       } else if (item.quantity().signum() > 0) {
         items.add(completed(item));
       } else if (item.quantity().signum() < 0) {
@@ -56,7 +56,7 @@ final class Items {
     Long line = item.lineAmount();
     if (line != null && item.unitAmount() == null) {
       BigDecimal unit = BigDecimal.valueOf(line).divide(item.quantity(), 0, RoundingMode.HALF_UP);
-      BigDecimal max = BigDecimal.valueOf(Receipt.MAX_AMOUNT);
+      BigDecimal max = BigDecimal.valueOf(Limits.MAX_AMOUNT);
       return item.with(item.quantity(), unit.min(max).max(max.negate()).longValueExact(), line);
     }
     return line == null && item.unitAmount() != null && item.quantity().scale() > 0
@@ -72,7 +72,7 @@ final class Items {
   static @Nullable List<Item> shortened(@Nullable List<Item> items, int otherBytes, Fields fields) {
     if (items == null
         || (items.size() <= MAX_SHOWN
-            && JsonColumn.bytesOf(items) + otherBytes <= Receipt.MAX_BYTES)) {
+            && JsonColumn.bytesOf(items) + otherBytes <= Limits.MAX_BYTES)) {
       return items;
     }
     List<Item> shown = new ArrayList<>();

@@ -34,16 +34,12 @@ public record Receipt(
     @Convert(converter = DataColumn.class) @ColumnTransformer(write = "cast(? as json)")
         @Nullable JsonNode data) {
 
-  /** Beyond this, a reader that parses numbers as doubles would see another amount. */
-  public static final long MAX_AMOUNT = (1L << 53) - 1;
+  public static final long MAX_AMOUNT = Limits.MAX_AMOUNT;
 
   /** The limit of a request; a body of the default maximum size holds few more. */
   public static final int MAX_ITEMS = 10_000;
 
   public static final int MAX_ADJUSTMENTS = 100;
-
-  /** The limit for {@link #bytes()}. */
-  static final int MAX_BYTES = 256 * 1024;
 
   public static final Receipt EMPTY = new Receipt(null, null, null, null, null, null, null, null);
 
@@ -72,7 +68,13 @@ public record Receipt(
     }
     var sum =
         new Sum(
-            repaired,
+            new Sum.Parts(
+                repaired.items,
+                shippingAmount,
+                taxAmount,
+                taxIncluded,
+                discountAmount,
+                adjustments),
             Items.sum(repaired.items),
             total,
             new Rounding(currency, requireNonNullElse(items, List.of())));

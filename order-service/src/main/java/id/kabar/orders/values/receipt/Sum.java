@@ -8,7 +8,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the parts of a receipt with its total. Without items, the subtotal is what remains. */
-record Sum(Receipt parts, BigInteger itemsAmount, long total, Rounding rounding) {
+record Sum(Sum.Parts parts, BigInteger itemsAmount, long total, Rounding rounding) {
+
+  record Parts(
+      @Nullable List<Item> items,
+      @Nullable Long shippingAmount,
+      @Nullable Long taxAmount,
+      @Nullable Boolean taxIncluded,
+      @Nullable Long discountAmount,
+      @Nullable List<Adjustment> adjustments) {}
 
   /** As reported, or else the reading that comes closer to the total. */
   boolean taxIncluded() {
