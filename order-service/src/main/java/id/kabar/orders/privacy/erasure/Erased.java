@@ -26,7 +26,7 @@ record Erased(
     @Schema(description = "The orders and emails that were kept, and may be another person's")
         int kept,
     @Schema(description = "The `kept` of notification-service's erasure") List<UUID> keptIds,
-    @Schema(description = Erased.UNFINISHED) List<FormerAddresses.Subject> unfinished,
+    @Schema(description = Erased.UNFINISHED) List<Subject> unfinished,
     @Schema(description = "The keys, references and order numbers that still contain the address")
         int keysWithAddress,
     String message,

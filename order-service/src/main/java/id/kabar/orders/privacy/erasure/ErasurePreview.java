@@ -1,6 +1,5 @@
 package id.kabar.orders.privacy.erasure;
 
-import id.kabar.orders.privacy.erasure.FormerAddresses.Subject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 

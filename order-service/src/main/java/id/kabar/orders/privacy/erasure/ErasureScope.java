@@ -3,11 +3,10 @@ package id.kabar.orders.privacy.erasure;
 import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.toSet;
 
-import id.kabar.orders.privacy.erasure.Erasures.Request;
-import id.kabar.orders.privacy.erasure.FormerAddresses.Subject;
 import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.orders.values.customer.ErasedAddress;
 import id.kabar.orders.values.customer.PersonalFields;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,17 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * those.
  */
 record ErasureScope(JdbcClient jdbc, List<Found> orders, List<FoundEmail> emails) {
+
+  /** The clocks of the database and of those who placed the orders may differ. */
+  static final Duration CLOCK_SKEW = Duration.ofDays(1);
+
+  /** A repeated one covers only what it found the first time, so the person's later orders stay. */
+  record Request(
+      EmailAddress customer,
+      boolean formerOnly,
+      ExpiredOrders expired,
+      UUID salt,
+      boolean repeated) {}
 
   record Found(String id, OffsetDateTime createdAt, int version, String customerEmail) {}
 

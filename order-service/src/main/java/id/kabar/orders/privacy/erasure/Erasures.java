@@ -4,8 +4,8 @@ import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.intake.rejection.RejectedReports;
 import id.kabar.orders.privacy.erasure.ErasureScope.Found;
 import id.kabar.orders.privacy.erasure.ErasureScope.FoundEmail;
+import id.kabar.orders.privacy.erasure.ErasureScope.Request;
 import id.kabar.orders.privacy.erasure.FormerAddresses.Kept;
-import id.kabar.orders.privacy.erasure.FormerAddresses.Subject;
 import id.kabar.orders.values.customer.CustomerSql;
 import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.orders.values.customer.ErasedAddress;
@@ -13,7 +13,6 @@ import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.LongRunningDataSource;
 import id.kabar.support.database.SessionTimeouts;
 import java.sql.Types;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -36,9 +35,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Service
 public class Erasures {
 
-  /** The clocks of the database and of those who placed the orders may differ. */
-  static final Duration CLOCK_SKEW = Duration.ofDays(1);
-
   private final RecoveryState recovery;
   private final DataSource longRunning;
   private final JdbcClient jdbc;
@@ -54,14 +50,6 @@ public class Erasures {
     this.former = new FormerAddresses(jdbc);
     this.transaction = new TransactionTemplate(new JdbcTransactionManager(longRunning));
   }
-
-  /** A repeated one covers only what it found the first time, so the person's later orders stay. */
-  record Request(
-      EmailAddress customer,
-      boolean formerOnly,
-      ExpiredOrders expired,
-      UUID salt,
-      boolean repeated) {}
 
   /** Uses a connection that has no timeout, because it reads every order. */
   public ExpiredOrders findExpired(EmailAddress customer) {
@@ -200,7 +188,7 @@ public class Erasures {
   private int erasePublishedEvents(ErasureScope found, OffsetDateTime since) {
     return found
         .statement(ErasureSql.PUBLISHED_EVENTS)
-        .param("since", since.minus(CLOCK_SKEW))
+        .param("since", since.minus(ErasureScope.CLOCK_SKEW))
         .update();
   }
 

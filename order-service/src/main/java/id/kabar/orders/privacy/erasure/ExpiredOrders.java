@@ -2,7 +2,6 @@ package id.kabar.orders.privacy.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import id.kabar.orders.privacy.erasure.FormerAddresses.Subject;
 import id.kabar.orders.values.customer.EmailAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,10 @@
 package id.kabar.orders.privacy.erasure;
 
-import static java.util.Objects.requireNonNullElse;
-
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.order.OrderIdentity;
 import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.orders.values.customer.ErasedAddress;
 import id.kabar.support.addresses.StoredAddress;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,15 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Removes an address from the orders and emails that now have another one, and keeps the rest. */
 record FormerAddresses(JdbcClient jdbc) {
-
-  @Schema(name = "FormerlyAddressed", description = "An order, or a requested email")
-  record Subject(
-      UUID id, @Nullable String orderNumber, @Nullable String kind, @Nullable String key) {
-
-    String describe() {
-      return kind != null ? "email " + id : "order " + requireNonNullElse(orderNumber, id);
-    }
-  }
 
   /**
    * The counts omit what an earlier erasure has done.
@@ -124,7 +111,7 @@ record FormerAddresses(JdbcClient jdbc) {
     }
     Map<String, Object> values = new HashMap<>(patterns);
     values.put("deliverable", deliverable.toString());
-    values.put("since", oldestFirst.getFirst().createdAt().minus(Erasures.CLOCK_SKEW));
+    values.put("since", oldestFirst.getFirst().createdAt().minus(ErasureScope.CLOCK_SKEW));
     // In the order in which events move between the tables.
     return jdbc.sql(FormerAddressSql.REPLAYED_EVENTS).params(values).update()
         + jdbc.sql(FormerAddressSql.WAITING_EVENTS).params(values).update()

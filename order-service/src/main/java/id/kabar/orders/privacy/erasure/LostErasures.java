@@ -3,7 +3,7 @@ package id.kabar.orders.privacy.erasure;
 import id.kabar.orders.intake.recovery.ChangeType;
 import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.privacy.erasure.ErasureScope.Address;
-import id.kabar.orders.privacy.erasure.Erasures.Request;
+import id.kabar.orders.privacy.erasure.ErasureScope.Request;
 import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.orders.values.customer.ErasedAddress;
 import id.kabar.support.database.LongRunningDataSource;

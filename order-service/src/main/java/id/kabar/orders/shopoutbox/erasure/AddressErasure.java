@@ -14,21 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Decides what becomes of each row of a pass, for one erased address. */
 final class AddressErasure {
-
-  /** A row of {@code shop_erasure}. */
-  record Request(UUID id, String digest, boolean formerOnly, long ageMs) {
-
-    boolean isFor(EmailAddress address) {
-      return ErasedAddress.matches(digest, address, id.toString());
-    }
-  }
 
   /**
    * A row that may have to change.
@@ -55,7 +46,7 @@ final class AddressErasure {
     }
   }
 
-  private final Request request;
+  private final PendingErasure request;
   private final RowChanges changes;
   private final JdbcClient kabar;
   private final List<Candidate> candidates = new ArrayList<>();
@@ -72,13 +63,13 @@ final class AddressErasure {
   /** By order number: the address of its last correction row, unless that is the erased one. */
   private final Map<String, EmailAddress> correctedTo = new HashMap<>();
 
-  AddressErasure(Request request, RowChanges changes, JdbcClient kabar) {
+  AddressErasure(PendingErasure request, RowChanges changes, JdbcClient kabar) {
     this.request = request;
     this.changes = changes;
     this.kabar = kabar;
   }
 
-  Request request() {
+  PendingErasure request() {
     return request;
   }
 

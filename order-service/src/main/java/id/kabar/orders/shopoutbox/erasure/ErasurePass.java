@@ -1,6 +1,5 @@
 package id.kabar.orders.shopoutbox.erasure;
 
-import id.kabar.orders.shopoutbox.erasure.AddressErasure.Request;
 import id.kabar.orders.shopoutbox.erasure.ErasableRows.Stored;
 import id.kabar.orders.shopoutbox.table.Payload;
 import id.kabar.orders.values.customer.EmailAddress;
@@ -24,7 +23,7 @@ final class ErasurePass {
   private final RowChanges changes;
   private final JdbcClient kabar;
   private final ExpiredAddresses expired;
-  private final List<Request> requests;
+  private final List<PendingErasure> requests;
   private final long now;
   private final ErasedSubjects erased;
   private final Set<String> addressIds;
@@ -37,7 +36,7 @@ final class ErasurePass {
   private List<AddressErasure> erasures = List.of();
 
   ErasurePass(
-      List<Request> requests,
+      List<PendingErasure> requests,
       ErasableRows rows,
       RowChanges changes,
       JdbcClient kabar,
@@ -53,14 +52,14 @@ final class ErasurePass {
   }
 
   /** Returns the completed requests. The others need another pass, because a row has changed. */
-  List<Request> overAllRows() {
+  List<PendingErasure> overAllRows() {
     begin();
     rows.forEach(erased::lookUp, this::inspect);
     return erase();
   }
 
   /** The same for the waiting and failed rows. */
-  List<Request> overUnfinishedRows() {
+  List<PendingErasure> overUnfinishedRows() {
     List<Long> unfinished = rows.unfinishedIds();
     begin();
     inspect(unfinished);
@@ -153,12 +152,12 @@ final class ErasurePass {
         .anyMatch(it -> it.isFor(address) || addressIds.contains(inOrder.idIn(it.id()).toString()));
   }
 
-  private List<Request> erase() {
+  private List<PendingErasure> erase() {
     missingIds.forEach(changes::addEmailIds);
     long missed = ofErased.stream().filter(row -> !changes.close(row)).count();
     // They stay failed, so that a person notices if one was another customer's after all.
     missed += correctedFirstRows.stream().filter(row -> !changes.blank(row, "failed")).count();
-    List<Request> completed =
+    List<PendingErasure> completed =
         erasures.stream()
             .filter(it -> it.erase(unfinishedOfOrders, row -> covers(it, row), expired))
             .map(AddressErasure::request)

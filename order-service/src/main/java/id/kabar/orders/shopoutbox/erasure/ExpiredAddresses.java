@@ -100,7 +100,7 @@ public record ExpiredAddresses(JdbcClient kabar, Reports reports) {
   }
 
   /** Returns the rows that only a remaining digest connects to the erased person. */
-  List<Entry> deleteSupersededAndFind(AddressErasure.Request erasure, List<Stored> unfinished) {
+  List<Entry> deleteSupersededAndFind(PendingErasure erasure, List<Stored> unfinished) {
     var query =
         kabar
             .sql(RowErasureSql.EXPIRED_OF_ERASURE)

@@ -3,7 +3,6 @@ package id.kabar.orders.shopoutbox.erasure;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
-import id.kabar.orders.shopoutbox.erasure.AddressErasure.Request;
 import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.orders.values.customer.ErasedAddress;
@@ -159,9 +158,10 @@ public class RowErasures {
   }
 
   private void eraseUnfinishedRows(ShopConnection shop) {
-    List<Request> pending = pending();
-    pastShortPass.retainAll(pending.stream().map(Request::id).toList());
-    List<Request> open = pending.stream().filter(it -> !pastShortPass.contains(it.id())).toList();
+    List<PendingErasure> pending = pending();
+    pastShortPass.retainAll(pending.stream().map(PendingErasure::id).toList());
+    List<PendingErasure> open =
+        pending.stream().filter(it -> !pastShortPass.contains(it.id())).toList();
     repeat(open, shop, ErasurePass::overUnfinishedRows, pastShortPass::add);
   }
 
@@ -178,15 +178,15 @@ public class RowErasures {
    * need a pass of their own, so passes follow each other while they complete any.
    */
   private boolean repeat(
-      List<Request> requests,
+      List<PendingErasure> requests,
       ShopConnection shop,
-      Function<ErasurePass, List<Request>> pass,
+      Function<ErasurePass, List<PendingErasure>> pass,
       Consumer<UUID> onCompleted) {
     var rows = new ErasableRows(shop, reports.maxPayloadBytes());
-    List<Request> open = new ArrayList<>(requests);
+    List<PendingErasure> open = new ArrayList<>(requests);
     while (!open.isEmpty()) {
       var changes = new RowChanges(rows, reports, changedRows, new HashSet<>());
-      List<Request> completed =
+      List<PendingErasure> completed =
           pass.apply(new ErasurePass(List.copyOf(open), rows, changes, kabar, expired));
       completed.forEach(it -> onCompleted.accept(it.id()));
       if (!open.removeAll(completed)) {
@@ -196,8 +196,8 @@ public class RowErasures {
     return true;
   }
 
-  private List<Request> pending() {
-    return kabar.sql(RowErasureSql.PENDING).query(Request.class).list();
+  private List<PendingErasure> pending() {
+    return kabar.sql(RowErasureSql.PENDING).query(PendingErasure.class).list();
   }
 
   private static String logged(DataAccessException failure) {
