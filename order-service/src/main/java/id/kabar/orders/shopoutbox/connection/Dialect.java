@@ -94,14 +94,14 @@ enum Dialect {
   }
 
   /** Parameters of the URL override the defaults. */
-  Connection connect(ShopOutboxSettings settings) throws SQLException {
+  Connection connect(String driverUrl, String username, String password) throws SQLException {
     Properties properties = new Properties();
     properties.putAll(driverDefaults);
-    if (!settings.username().isEmpty()) {
-      properties.put("user", settings.username());
+    if (!username.isEmpty()) {
+      properties.put("user", username);
     }
-    properties.put("password", settings.password());
-    return DriverManager.getConnection(DriverUrl.of(settings.url()), properties);
+    properties.put("password", password);
+    return DriverManager.getConnection(driverUrl, properties);
   }
 
   /** The statements that start each transaction. PostgreSQL takes them in one round trip. */

@@ -56,7 +56,13 @@ final class HandshakeLimit {
     try {
       Connection connection =
           ScopedValue.where(GreetingSockets.GREETING, greeting)
-              .call(() -> Dialect.of(settings.url()).connect(settings));
+              .call(
+                  () ->
+                      Dialect.of(settings.url())
+                          .connect(
+                              DriverUrl.of(settings.url()),
+                              settings.username(),
+                              settings.password()));
       reset();
       return connection;
     } catch (SQLException failure) {

@@ -45,6 +45,7 @@ public final class ShopConnection implements AutoCloseable {
   private final Connection connection;
   private final SingleConnectionDataSource source;
   private final NamedParameterJdbcTemplate jdbc;
+  private final Statements statements;
   private final long openedAt = System.nanoTime();
   private long nextTableCheck = openedAt;
   private @Nullable String dueCheck;
@@ -62,6 +63,7 @@ public final class ShopConnection implements AutoCloseable {
                 return TableKey.requireAtMost(1, super.update(statement, values));
               }
             });
+    statements = new Statements(jdbc, dialect);
   }
 
   /** Runs the work, which receives the database's time in epoch milliseconds. */
@@ -126,17 +128,17 @@ public final class ShopConnection implements AutoCloseable {
   private void checkTable(boolean hasRowWithoutId) {
     if (hasRowWithoutId || System.nanoTime() - nextTableCheck >= 0) {
       access().requireVisibleRows();
-      key().requireOwnIds(this, hasRowWithoutId);
+      key().requireOwnIds(statements, hasRowWithoutId);
       nextTableCheck = System.nanoTime() + TABLE_CHECK_INTERVAL.toNanos();
     }
   }
 
   public TableKey key() {
-    return sql(dialect.keyQuery).query(TableKey.class).single();
+    return TableKey.read(statements);
   }
 
   public TableAccess access() {
-    return new TableAccess(this, dialect);
+    return new TableAccess(statements);
   }
 
   boolean isReusable() {
@@ -161,7 +163,7 @@ public final class ShopConnection implements AutoCloseable {
 
   /** An update may change at most one row. */
   public JdbcClient.StatementSpec sql(String statement) {
-    return JdbcClient.create(jdbc).sql(dialect.expand(statement));
+    return statements.sql(statement);
   }
 
   /** Runs a statement for each set of parameters, in one JDBC batch. */

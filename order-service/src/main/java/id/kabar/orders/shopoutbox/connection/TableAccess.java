@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 
 /** Finds what no statement fails on: rows hidden from Kabar or open to everyone, and full scans. */
-public record TableAccess(ShopConnection shop, Dialect dialect) {
+public record TableAccess(Statements shop) {
 
   private record Policies(String role, boolean unconditional, boolean usable) {
 
@@ -37,7 +37,7 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
   /** PostgreSQL would log a rejected statement. MySQL has no such query that covers roles. */
   public boolean mayInsert() {
     try {
-      return dialect == Dialect.POSTGRESQL
+      return shop.dialect() == Dialect.POSTGRESQL
           ? shop.sql(TableAccessSql.MAY_INSERT).query(Boolean.class).single()
           : shop.sql(TableAccessSql.INSERT_NOTHING).update() == 0;
     } catch (DataAccessException failure) {
@@ -50,7 +50,7 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
 
   /** The definition does not show whether the application assigns the ids, or its inserts fail. */
   private Optional<Finding> missingNumbering() {
-    return shop.key().numbered()
+    return TableKey.read(shop).numbered()
         ? Optional.empty()
         : Optional.of(
             Finding.warning(
@@ -59,7 +59,8 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
   }
 
   private Optional<Finding> missingInsert() {
-    String role = dialect == Dialect.POSTGRESQL ? TableAccessSql.ROLE : TableAccessSql.ACCOUNT;
+    String role =
+        shop.dialect() == Dialect.POSTGRESQL ? TableAccessSql.ROLE : TableAccessSql.ACCOUNT;
     return mayInsert()
         ? Optional.empty()
         : Optional.of(
@@ -70,7 +71,7 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
   }
 
   private Optional<Finding> missingIndex() {
-    return texts(dialect.dueIndexQuery).stream()
+    return texts(shop.dialect().dueIndexQuery).stream()
         .findFirst()
         .map(
             statement ->
@@ -80,7 +81,7 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
   }
 
   private Optional<Policies> policies() {
-    return dialect == Dialect.POSTGRESQL
+    return shop.dialect() == Dialect.POSTGRESQL
             && shop.sql(TableAccessSql.ROW_SECURITY_IS_ACTIVE).query(Boolean.class).single()
         ? shop.sql(TableAccessSql.POLICIES).query(Policies.class).optional()
         : Optional.empty();
@@ -110,7 +111,7 @@ public record TableAccess(ShopConnection shop, Dialect dialect) {
 
   /** MySQL has no PUBLIC, and MariaDB shows its grants to every user. */
   private List<String> publicRoles() {
-    if (dialect == Dialect.POSTGRESQL) {
+    if (shop.dialect() == Dialect.POSTGRESQL) {
       return texts(TableAccessSql.PUBLIC_ROLES);
     }
     var grant =

@@ -5,7 +5,7 @@ import id.kabar.support.database.SqlFile;
 /** The statements of {@link TableAccess}. */
 final class TableAccessSql {
 
-  static final String POLICIES = SqlFile.read(TableAccess.class, "policies.sql");
+  static final String POLICIES = SqlFile.read(TableAccessSql.class, "policies.sql");
 
   /** Supabase and PostgREST give anon and authenticated to the callers of their public API. */
   static final String PUBLIC_ROLES =

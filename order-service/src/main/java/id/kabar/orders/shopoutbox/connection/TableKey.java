@@ -12,11 +12,15 @@ import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
  */
 public record TableKey(boolean keyed, boolean numbered, boolean isUnique) {
 
+  static TableKey read(Statements shop) {
+    return shop.sql(shop.dialect().keyQuery).query(TableKey.class).single();
+  }
+
   public void requireKey() {
     require(keyed, "id has no unique index");
   }
 
-  void requireOwnIds(ShopConnection shop, boolean hasRowWithoutId) {
+  void requireOwnIds(Statements shop, boolean hasRowWithoutId) {
     require(!hasRowWithoutId || (isUnique && numbered), "a row has the id 0, or none");
     require(
         isUnique || !shop.sql(ShopOutboxSql.IS_ANY_ID_SHARED).query(Boolean.class).single(),
