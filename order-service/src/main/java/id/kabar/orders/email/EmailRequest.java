@@ -13,6 +13,7 @@ import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderStatus;
+import id.kabar.orders.order.PastEvents;
 import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.orders.values.receipt.DataColumn;
 import id.kabar.orders.values.receipt.Details;
@@ -314,7 +315,7 @@ class EmailRequest implements Persistable<UUID> {
       return null;
     }
     return goesToCustomer()
-        ? requireNonNull(order).pastEvents().expiryOfEventAt(createdAt)
+        ? PastEvents.of(requireNonNull(order)).expiryOfEventAt(createdAt)
         : dataExpiredAt;
   }
 
@@ -326,7 +327,7 @@ class EmailRequest implements Persistable<UUID> {
     if (order == null) {
       addressee = new Addressee.Standalone(to, locale, brand, expiredAt);
     } else {
-      OrderSnapshot whole = order.pastEvents().snapshot(orderPaid, createdAt);
+      OrderSnapshot whole = PastEvents.of(order).snapshot(orderPaid, createdAt);
       OrderSnapshot snapshot = isErased(order) ? whole.withoutPersonalFields() : whole;
       addressee =
           snapshot.addressedTo(

@@ -302,7 +302,7 @@ public class Order implements Persistable<UUID> {
   /** Refunds part of a paid order, up to what has not been refunded yet. */
   public OrderRefunded refund(NewRefund request, Clock clock) {
     if (status != OrderStatus.PAID) {
-      throw new OrderNotPaid(this, "only a PAID order can be refunded");
+      throw notPaid("only a PAID order can be refunded");
     }
     long limit = changes().refundLimit();
     long refundable = limit - refundedAmount;
@@ -336,8 +336,7 @@ public class Order implements Persistable<UUID> {
   /** Ships all or part of the order. */
   public OrderShipped ship(Parcel parcel, Clock clock) {
     if (status != OrderStatus.PAID && !(status == OrderStatus.PENDING && isPaidLater())) {
-      throw new OrderNotPaid(
-          this,
+      throw notPaid(
           "only a PAID order, or a PENDING one that was placed with payLater, can be shipped");
     }
     UUID eventId = followUpEventId("shipment", parcel.reference());
@@ -479,7 +478,7 @@ public class Order implements Persistable<UUID> {
     EventPosition position =
         hasOrdinaryPayment()
             ? events.nextAfterPayment(paymentEventId, paymentRecordedAt())
-            : events.next(pastEvents().paymentEventIdAt(now));
+            : events.next(paymentEventIdAt(now));
     events = events.withFollowUp(eventId, now);
     return position;
   }
@@ -488,8 +487,32 @@ public class Order implements Persistable<UUID> {
     return hasReceipt() && !isPaidLater();
   }
 
-  public PastEvents pastEvents() {
-    return new PastEvents(this, events, paymentRecordedAt(), dataExpiredAt);
+  public @Nullable UUID paymentEventIdAt(Instant time) {
+    return hasReceipt() && wasPaidAt(time) ? paymentEventId() : null;
+  }
+
+  /**
+   * The refunds and parcels of an ordinary order follow its payment, even if the clocks of two
+   * instances differ.
+   */
+  boolean wasPaidAt(Instant time) {
+    Instant recordedAt = paymentRecordedAt();
+    return recordedAt != null && (!isPaidLater() || !time.isBefore(recordedAt));
+  }
+
+  EventChain eventChain() {
+    return events;
+  }
+
+  /** When the order's personal data last expired, even if its address was corrected since. */
+  @Nullable Instant lastExpiryAt() {
+    return dataExpiredAt;
+  }
+
+  private OrderNotPaid notPaid(String allowed) {
+    // A late payment with a revision reopens a cancelled order.
+    boolean mayBePaid = status == OrderStatus.PENDING || changes().revision() != null;
+    return new OrderNotPaid(id, status, mayBePaid, allowed);
   }
 
   /**
@@ -518,7 +541,7 @@ public class Order implements Persistable<UUID> {
         isExpired() ? dataExpiredAt : null);
   }
 
-  private @Nullable Instant paymentRecordedAt() {
+  @Nullable Instant paymentRecordedAt() {
     return paymentRecordedAt == null ? paidAt : paymentRecordedAt;
   }
 

@@ -28,15 +28,15 @@ public final class PastEvents {
   private final @Nullable Instant paymentRecordedAt;
   private final @Nullable Instant dataExpiredAt;
 
-  PastEvents(
-      Order order,
-      EventChain chain,
-      @Nullable Instant paymentRecordedAt,
-      @Nullable Instant dataExpiredAt) {
+  private PastEvents(Order order) {
     this.order = order;
-    this.chain = chain;
-    this.paymentRecordedAt = paymentRecordedAt;
-    this.dataExpiredAt = dataExpiredAt;
+    this.chain = order.eventChain();
+    this.paymentRecordedAt = order.paymentRecordedAt();
+    this.dataExpiredAt = order.lastExpiryAt();
+  }
+
+  public static PastEvents of(Order order) {
+    return new PastEvents(order);
   }
 
   /**
@@ -66,7 +66,7 @@ public final class PastEvents {
 
   /** The order for an event of that time: without a payment that was recorded after it. */
   public OrderSnapshot snapshotAt(Instant time) {
-    return snapshot(wasPaidAt(time), time);
+    return snapshot(order.wasPaidAt(time), time);
   }
 
   /** The order for a stored event of that time, after its payment or before it. */
@@ -86,17 +86,5 @@ public final class PastEvents {
             && (order.isExpired() || time.isBefore(dataExpiredAt.minus(Duration.ofHours(12))))
         ? dataExpiredAt
         : null;
-  }
-
-  public @Nullable UUID paymentEventIdAt(Instant time) {
-    return order.hasReceipt() && wasPaidAt(time) ? order.paymentEventId() : null;
-  }
-
-  /**
-   * The refunds and parcels of an ordinary order follow its payment, even if the clocks of two
-   * instances differ.
-   */
-  private boolean wasPaidAt(Instant time) {
-    return paymentRecordedAt != null && (!order.isPaidLater() || !time.isBefore(paymentRecordedAt));
   }
 }

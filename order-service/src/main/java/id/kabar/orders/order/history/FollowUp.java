@@ -49,7 +49,7 @@ abstract class FollowUp implements Persistable<UUID> {
   }
 
   EventPosition positionIn(Order order) {
-    return position(order.pastEvents().paymentEventIdAt(createdAt));
+    return position(order.paymentEventIdAt(createdAt));
   }
 
   EventPosition position(@Nullable UUID paymentEventId) {

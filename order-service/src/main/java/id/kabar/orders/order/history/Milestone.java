@@ -7,6 +7,7 @@ import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.event.OrderSnapshot;
 import id.kabar.orders.order.Order;
+import id.kabar.orders.order.PastEvents;
 import jakarta.persistence.Entity;
 import java.time.Instant;
 import org.hibernate.annotations.Immutable;
@@ -36,12 +37,13 @@ class Milestone extends FollowUp {
 
   @Override
   OrderEvent toEvent(Order order) {
-    OrderSnapshot unpaid = order.pastEvents().snapshot(false, createdAt);
+    OrderSnapshot unpaid = PastEvents.of(order).snapshot(false, createdAt);
     EventPosition position = position(null); // no milestone follows a payment
     return switch (reference) {
       case "OrderConfirmed" -> new OrderConfirmed(eventId, unpaid, createdAt, position, reportedAt);
       case "OrderPaid" ->
-          new OrderPaid(eventId, order.pastEvents().snapshot(true, createdAt), createdAt, position);
+          new OrderPaid(
+              eventId, PastEvents.of(order).snapshot(true, createdAt), createdAt, position);
       case "OrderCancelled" -> new OrderCancelled(eventId, unpaid, createdAt, position, reportedAt);
       default ->
           throw new IllegalStateException(

@@ -8,6 +8,7 @@ import id.kabar.orders.event.OrderPaid;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.order.Orders;
+import id.kabar.orders.order.PastEvents;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.outbox.Outbox;
 import java.time.Instant;
@@ -185,8 +186,7 @@ public class OrderEvents {
   /** A cancelled order's last event is its cancellation only if no follow-up has that id. */
   private Optional<OrderEvent> ownEvent(
       Order order, UUID defaultPaymentId, List<Event> milestones) {
-    return order
-        .pastEvents()
+    return PastEvents.of(order)
         .ownEvent(defaultPaymentId)
         .filter(own -> milestones.stream().noneMatch(it -> it.eventId().equals(own.eventId())))
         .filter(own -> own instanceof OrderPaid || withDetails(order, own.eventId()).isEmpty());

@@ -2,6 +2,7 @@ package id.kabar.orders.order.history;
 
 import id.kabar.orders.event.PaidOrderCancelled;
 import id.kabar.orders.order.Order;
+import id.kabar.orders.order.PastEvents;
 import jakarta.persistence.Entity;
 import java.time.Instant;
 import org.hibernate.annotations.Immutable;
@@ -27,7 +28,7 @@ class PaidCancellation extends FollowUp {
   PaidOrderCancelled toEvent(Order order) {
     return new PaidOrderCancelled(
         eventId,
-        order.pastEvents().snapshot(true, createdAt),
+        PastEvents.of(order).snapshot(true, createdAt),
         createdAt,
         positionIn(order),
         cancelledAt,

@@ -4,6 +4,7 @@ import id.kabar.orders.event.OrderRefunded;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.NewRefund;
 import id.kabar.orders.order.Order;
+import id.kabar.orders.order.PastEvents;
 import id.kabar.orders.values.receipt.Details;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
@@ -50,7 +51,7 @@ class Refund extends FollowUp {
   OrderRefunded toEvent(Order order) {
     return new OrderRefunded(
         eventId,
-        order.pastEvents().snapshotAt(createdAt),
+        PastEvents.of(order).snapshotAt(createdAt),
         createdAt,
         positionIn(order),
         reference,

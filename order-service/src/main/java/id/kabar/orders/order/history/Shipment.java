@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import id.kabar.orders.event.OrderShipped;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.order.Order;
+import id.kabar.orders.order.PastEvents;
 import jakarta.persistence.Entity;
 import java.util.Optional;
 import org.hibernate.annotations.Immutable;
@@ -47,6 +48,10 @@ class Shipment extends ParcelReport {
   @Override
   OrderShipped toEvent(Order order) {
     return new OrderShipped(
-        eventId, order.pastEvents().snapshotAt(createdAt), createdAt, positionIn(order), parcel());
+        eventId,
+        PastEvents.of(order).snapshotAt(createdAt),
+        createdAt,
+        positionIn(order),
+        parcel());
   }
 }

@@ -2,6 +2,7 @@ package id.kabar.orders.order.history;
 
 import id.kabar.orders.event.OrderTrackingAdded;
 import id.kabar.orders.order.Order;
+import id.kabar.orders.order.PastEvents;
 import jakarta.persistence.Entity;
 import org.hibernate.annotations.Immutable;
 
@@ -19,6 +20,10 @@ class TrackingUpdate extends ParcelReport {
   @Override
   OrderTrackingAdded toEvent(Order order) {
     return new OrderTrackingAdded(
-        eventId, order.pastEvents().snapshotAt(createdAt), createdAt, positionIn(order), parcel());
+        eventId,
+        PastEvents.of(order).snapshotAt(createdAt),
+        createdAt,
+        positionIn(order),
+        parcel());
   }
 }
