@@ -1,7 +1,9 @@
 package id.kabar.orders;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -15,9 +17,12 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
@@ -30,7 +35,25 @@ class ArchitectureTest {
   private static final Pattern SQL =
       Pattern.compile("(.*\")?(select|insert into|update \\w+|delete from|notify \\w+) ?.*");
 
+  /** In the order of the table in docs/architecture.md. */
+  private static final List<String> FEATURES =
+      List.of(
+          "privacy",
+          "shopoutbox",
+          "operations",
+          "email",
+          "order",
+          "intake",
+          "event",
+          "attachment",
+          "security",
+          "outbox",
+          "values",
+          "api");
+
   private static final String REPORT = "id.kabar.orders.shopoutbox.report";
+  private static final String EVENT = "id.kabar.orders.event.Event";
+  private static final String MESSAGE = "id.kabar.orders.email.NewMessage";
 
   private static final String[] USE_CASES = {
     "..orders.order.payment", "..orders.order.history", "..orders.order.correction"
@@ -43,6 +66,21 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule featuresFormNoCycle =
       slices().matching("id.kabar.orders.(*)..").should().beFreeOfCycles();
+
+  @ArchTest static final ArchRule featuresDependOnlyOnLaterOnes = inOrder(FEATURES);
+
+  /**
+   * A sealed type has to name its subtypes, and two also list them outside {@code permits}.
+   * ArchUnit sees neither that clause nor the use of a constant, which the compiler inlines.
+   */
+  @ArchTest
+  static final ArchRule filesFormNoCycle =
+      slices()
+          .assignedFrom(new SourceFiles())
+          .should()
+          .beFreeOfCycles()
+          .ignoreDependency(name(EVENT), assignableTo(EVENT))
+          .ignoreDependency(name(MESSAGE), assignableTo(MESSAGE));
 
   /** Both entrances call the same requests, which call the use cases, which call the entity. */
   @ArchTest
@@ -153,6 +191,37 @@ class ArchitectureTest {
         || type.getRawSuperclass().filter(parent -> parent.reflect().isSealed()).isPresent()
         || type.getDirectDependenciesToSelf().stream()
             .anyMatch(use -> !use.getOriginClass().getPackageName().equals(type.getPackageName()));
+  }
+
+  private static ArchRule inOrder(List<String> features) {
+    var layers =
+        layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .ensureAllClassesAreContainedInArchitectureIgnoring("id.kabar.orders");
+    for (int i = 0; i < features.size(); i++) {
+      String feature = features.get(i);
+      String[] earlier = features.subList(0, i).toArray(String[]::new);
+      var layer =
+          layers.layer(feature).definedBy("id.kabar.orders." + feature + "..").whereLayer(feature);
+      layers =
+          i == 0 ? layer.mayNotBeAccessedByAnyLayer() : layer.mayOnlyBeAccessedByLayers(earlier);
+    }
+    return layers;
+  }
+
+  private static final class SourceFiles implements SliceAssignment {
+
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      return type.getPackageName().startsWith("id.kabar.orders")
+          ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+          : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "source files";
+    }
   }
 
   @Test
