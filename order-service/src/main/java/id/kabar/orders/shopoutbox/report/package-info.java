@@ -1,6 +1,6 @@
 /**
- * Applies reports that do not arrive over HTTP, by the rules of the API. Each feature registers its
- * own types of report; reading the shop's outbox is the job of another package.
+ * Applies the rows of the shop's outbox as reports, by the rules of the API. It defines the types
+ * of report, and does not depend on the packages that read the table.
  */
 @NullMarked
 package id.kabar.orders.shopoutbox.report;
