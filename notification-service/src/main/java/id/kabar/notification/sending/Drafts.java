@@ -29,6 +29,12 @@ class Drafts {
 
   private static final Logger log = LoggerFactory.getLogger(Drafts.class);
 
+  /**
+   * As a tree, an event takes up to 30 times its bytes. Every email in flight may hold one this
+   * large.
+   */
+  static final int SMALL_EVENT_BYTES = 8 * 1024;
+
   /** An older draft is composed again, because its content may have expired. */
   private static final Duration MAX_AGE = Duration.ofSeconds(2);
 
@@ -60,7 +66,7 @@ class Drafts {
   @Nullable Draft composeAhead(ClaimedEmail email, Route route, int claimed) {
     if (claimed <= route.limit()
         || route.provider().supportsIdempotencyKeys()
-        || email.envelope().data().length > EmailPreparer.SMALL_EVENT_BYTES) {
+        || email.envelope().data().length > SMALL_EVENT_BYTES) {
       return null;
     }
     long startedAt = System.nanoTime();

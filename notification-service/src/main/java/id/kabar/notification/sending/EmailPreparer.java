@@ -30,12 +30,6 @@ import org.springframework.stereotype.Component;
 @Component
 class EmailPreparer {
 
-  /**
-   * As a tree, an event takes up to 30 times its bytes. Every email in flight may hold one this
-   * large.
-   */
-  static final int SMALL_EVENT_BYTES = 8 * 1024;
-
   /** The bytes of the larger events that are parsed at once. */
   private final Semaphore parsedBytes = new Semaphore(EventJson.MAX_BYTES, true);
 
@@ -63,7 +57,7 @@ class EmailPreparer {
 
   Preparation prepare(ClaimedEmail email, Route route, @Nullable Draft draft) {
     int bytes = Math.min(email.envelope().data().length, EventJson.MAX_BYTES);
-    if (bytes <= SMALL_EVENT_BYTES) {
+    if (bytes <= Drafts.SMALL_EVENT_BYTES) {
       return compose(email, route, draft);
     }
     if (!reserve(bytes)) {

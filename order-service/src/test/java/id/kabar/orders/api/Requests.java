@@ -2,7 +2,7 @@ package id.kabar.orders.api;
 
 import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.email.GivenMessages;
-import id.kabar.orders.order.request.GivenRequests;
+import id.kabar.orders.order.request.GivenCurrency;
 import jakarta.validation.Validation;
 import java.time.Clock;
 import java.time.Instant;
@@ -25,7 +25,7 @@ public final class Requests {
       new RequestReader(
           JSON,
           Validation.buildDefaultValidatorFactory().getValidator(),
-          List.of(GivenRequests.currency("IDR")),
+          List.of(GivenCurrency.of("IDR")),
           List.of(GivenAttachments.reader(), GivenMessages.reader()),
           Clock.fixed(NOW, ZoneOffset.UTC));
 

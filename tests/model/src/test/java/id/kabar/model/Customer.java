@@ -1,6 +1,5 @@
 package id.kabar.model;
 
-import id.kabar.model.Rejections.Cause;
 import id.kabar.model.Report.State;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -119,7 +118,7 @@ final class Customer {
   /** Whether a correction has failed, and no later one has resolved that. */
   boolean hasOpenCorrection() {
     for (Report correction : all(Report.Type.CORRECTION).reversed()) {
-      boolean onlyEarly = correction.rejections.equals(Set.of(Cause.EARLY));
+      boolean onlyEarly = correction.rejections.equals(Set.of(RejectionCause.EARLY));
       if (correction.isOpenRow() && onlyEarly) {
         return correction.forgotten || mayBeMistyped(correction);
       }

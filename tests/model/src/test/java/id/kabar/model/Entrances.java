@@ -337,7 +337,7 @@ final class Entrances {
         report.state = report.inKabar ? State.RECORDED : State.ABANDONED;
       } else if (status.equals("failed") && report.state == State.WAITING_ROW) {
         report.state = State.FAILED_ROW;
-        report.markRejected(Set.of(Rejections.Cause.CUSTOMER_ERASED), Instant.MIN);
+        report.markRejected(Set.of(RejectionCause.CUSTOMER_ERASED), Instant.MIN);
       }
     }
   }

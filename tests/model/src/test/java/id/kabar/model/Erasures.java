@@ -224,7 +224,7 @@ final class Erasures {
   private void dismissDisputedRows(Customer customer) {
     customer.reports.stream()
         .filter(each -> each.state == State.FAILED_ROW)
-        .filter(each -> each.rejections.contains(Rejections.Cause.OTHER_ADDRESS))
+        .filter(each -> each.rejections.contains(RejectionCause.OTHER_ADDRESS))
         .filter(this::hasDisputeInKabar)
         .forEach(operator::dismiss);
   }

@@ -307,7 +307,7 @@ final class Operator {
       Customer customer = failed.customer;
       if (customer.disputed
           && failed.rejections.containsAll(
-              List.of(Rejections.Cause.NUMBER_DISPUTED, Rejections.Cause.CUSTOMER_ERASED))) {
+              List.of(RejectionCause.NUMBER_DISPUTED, RejectionCause.CUSTOMER_ERASED))) {
         world
             .shopDatabase
             .jdbc()

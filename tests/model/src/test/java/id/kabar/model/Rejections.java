@@ -21,41 +21,20 @@ import java.util.stream.Stream;
 /** The causes for which Kabar may reject one report, given the reports that it has. */
 final class Rejections {
 
-  enum Cause {
-    INVALID,
-    /** Limit: a row cannot be recovered or retried once its payload has expired. */
-    PAYLOAD_EXPIRED,
-    CUSTOMER_ERASED,
-    /** It is new, and may cause an email to the address of an expired order. */
-    DATA_EXPIRED,
-    /** Its order or payment is missing. */
-    EARLY,
-    REFUND_TOO_LARGE,
-    /** Limit: only a payment with a revision reopens a cancelled order. */
-    ORDER_CANCELLED,
-    /** The email of a cancellation row would say that no payment is due. */
-    PAYMENT_REJECTED,
-    /** The order has never had the report's address. */
-    OTHER_ADDRESS,
-    /** Another report has failed for its address, so this row may be about either customer. */
-    NUMBER_DISPUTED,
-    ADDRESS_IN_DOUBT
-  }
-
   private Rejections() {}
 
   /** Records the causes in the report, and fails if there is none. */
   static void justify(Report report, Instant now, Object rejection) {
-    Set<Cause> causes = EnumSet.allOf(Cause.class);
+    Set<RejectionCause> causes = EnumSet.allOf(RejectionCause.class);
     causes.removeIf(cause -> !applies(cause, report, now));
     // An expiry justifies only the rejection that names it, and no other cause justifies that one.
     boolean namesExpiry = rejection.toString().contains("The customer's data");
-    causes.removeIf(cause -> (cause == Cause.DATA_EXPIRED) != namesExpiry);
+    causes.removeIf(cause -> (cause == RejectionCause.DATA_EXPIRED) != namesExpiry);
     report.markRejected(causes, now);
     Guarantee.VALID_REPORT_IS_ACCEPTED.require(!causes.isEmpty(), () -> report + ": " + rejection);
   }
 
-  private static boolean applies(Cause cause, Report report, Instant now) {
+  private static boolean applies(RejectionCause cause, Report report, Instant now) {
     Customer customer = report.customer;
     boolean isRow = report.state == State.FAILED_ROW;
     return switch (cause) {
@@ -126,7 +105,7 @@ final class Rejections {
         Stream.concat(
                 orders.stream()
                     .filter(
-                        each -> each.isRejected() && each.rejections.contains(Cause.OTHER_ADDRESS)),
+                        each -> each.isRejected() && each.rejections.contains(RejectionCause.OTHER_ADDRESS)),
                 waitingBefore.stream())
             .map(Report::addressAsRead)
             .collect(toCollection(HashSet::new));

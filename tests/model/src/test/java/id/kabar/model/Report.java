@@ -2,7 +2,6 @@ package id.kabar.model;
 
 import static java.util.stream.Collectors.joining;
 
-import id.kabar.model.Rejections.Cause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +72,7 @@ final class Report {
   boolean invalid;
 
   /** What justified its latest rejection; empty once it is accepted. */
-  Set<Cause> rejections = Set.of();
+  Set<RejectionCause> rejections = Set.of();
 
   /** Since when the list of rejected reports has it, unless a restore has lost that entry. */
   Instant listedAt = Instant.MIN;
@@ -252,7 +251,7 @@ final class Report {
     insertedAt = Instant.MAX;
   }
 
-  void markRejected(Set<Cause> causes, Instant now) {
+  void markRejected(Set<RejectionCause> causes, Instant now) {
     rejections = causes;
     forgotten = false;
     listedAt = now;

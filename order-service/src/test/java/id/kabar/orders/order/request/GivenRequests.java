@@ -12,10 +12,6 @@ public final class GivenRequests {
 
   private GivenRequests() {}
 
-  public static FieldDefault currency(String setting) {
-    return new CurrencySettings(setting).asFieldDefault();
-  }
-
   public static NewOrder order(String body) {
     return Requests.read(body, PlaceOrder.class).toNewOrder();
   }

@@ -116,9 +116,9 @@ class PlaceOrderTest {
 
   @Test
   void defaultCurrencyIsACurrentCodeOrNone() {
-    assertThat(GivenRequests.currency("eur").value()).isEqualTo(new PaymentCurrency("EUR"));
-    assertThat(GivenRequests.currency("none").value()).isNull();
-    assertThatThrownBy(() -> GivenRequests.currency("euro"))
+    assertThat(GivenCurrency.of("eur").value()).isEqualTo(new PaymentCurrency("EUR"));
+    assertThat(GivenCurrency.of("none").value()).isNull();
+    assertThatThrownBy(() -> GivenCurrency.of("euro"))
         .hasMessageContaining("orders.default-currency");
   }
 
