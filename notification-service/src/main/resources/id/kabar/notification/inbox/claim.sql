@@ -61,7 +61,7 @@ with due as materialized (
     left join lateral (select * from processed_event where event_id = i.event_id for update) p on true
     -- Its claims in a row that have ended without a result. The column lacks the latest, which this statement takes over.
     cross join lateral (select case when p.state = 'SENDING' then i.expired_claims + 1 else 0 end) expired (expiries)
-), probe as ( -- takes the lease of SharedState, so that all instances have one probe at a time
+), probe as ( -- takes the lease of SendingStateMachine, so that all instances have one probe at a time
     update provider
     set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
     where case :mode when 'PROBE' then not pause_is_running(shut_until)

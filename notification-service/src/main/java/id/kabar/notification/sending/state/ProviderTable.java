@@ -2,9 +2,9 @@ package id.kabar.notification.sending.state;
 
 import static java.util.Objects.requireNonNull;
 
-import id.kabar.notification.sending.state.SharedState.Manual;
-import id.kabar.notification.sending.state.SharedState.Outage;
-import id.kabar.notification.sending.state.SharedState.Suspension;
+import id.kabar.notification.sending.state.SendingStateMachine.Manual;
+import id.kabar.notification.sending.state.SendingStateMachine.Outage;
+import id.kabar.notification.sending.state.SendingStateMachine.Suspension;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/** Stores the {@link SharedState} of all instances in the single row of {@code provider}. */
+/** Stores the {@link SendingStateMachine} of all instances in the single row of {@code provider}. */
 @Component
 class ProviderTable {
 
@@ -74,13 +74,13 @@ class ProviderTable {
     this.transaction = transaction;
   }
 
-  SharedState read() {
+  SendingStateMachine read() {
     return jdbc.sql(READ).query((row, _) -> state(row)).single();
   }
 
   /** Applies one transition to the current state, under the row's lock. */
-  void update(UnaryOperator<SharedState> transition) {
-    SharedState seen = read();
+  void update(UnaryOperator<SendingStateMachine> transition) {
+    SendingStateMachine seen = read();
     if (transition.apply(seen).equals(seen)) {
       return; // the calls that were in flight at a suspension must not queue for the lock
     }
@@ -89,10 +89,10 @@ class ProviderTable {
   }
 
   /** A row that 0.1.0 last wrote may have a stale quota and last_failure, which are not read. */
-  private static SharedState state(ResultSet row) throws SQLException {
+  private static SendingStateMachine state(ResultSet row) throws SQLException {
     Instant outageSince = instant(row, "outage_since");
     Instant nextProbeAt = instant(row, "shut_until");
-    return new SharedState(
+    return new SendingStateMachine(
         requireNonNull(instant(row, "now")),
         new Manual(
             ManualControl.valueOf(row.getString("manual")),
@@ -112,7 +112,7 @@ class ProviderTable {
         instant(row, "throttled_until"));
   }
 
-  private void write(SharedState state) {
+  private void write(SendingStateMachine state) {
     Outage outage = state.outage();
     Suspension suspension = state.suspension();
     jdbc.sql(WRITE)

@@ -30,7 +30,7 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * This instance's view of the {@link SharedState}, to which it reports the results of its calls.
+ * This instance's view of the {@link SendingStateMachine}, to which it reports the results of its calls.
  */
 @Component
 public class SendingState extends ProviderState implements ProbeLease {
@@ -164,18 +164,18 @@ public class SendingState extends ProviderState implements ProbeLease {
 
   @Override
   public void onProbeSkipped() {
-    share(SharedState::probeSkipped);
+    share(SendingStateMachine::probeSkipped);
   }
 
   /** The settings may have changed, so a rejected account is tried again without its pause. */
   public void retryAccount() {
     if (status.refusal() != null) {
-      share(SharedState::retryAccount);
+      share(SendingStateMachine::retryAccount);
     }
   }
 
   /** Never fails: the result of the call must be recorded regardless. */
-  private void share(UnaryOperator<SharedState> transition) {
+  private void share(UnaryOperator<SendingStateMachine> transition) {
     try {
       table.update(transition);
       // A claim under a rate limit has not committed yet, and still holds the row's lock.

@@ -123,12 +123,12 @@ class DeferredProbesIT {
         .containsExactly(id(code));
   }
 
-  /** {@link SharedStateTest} assumes this of claim.sql. */
+  /** {@link SendingStateMachineTest} assumes this of claim.sql. */
   @Test
   void claimOfAProbeMovesOnlyTheTimesOfTheNextProbes() {
     suspendForSpam();
     enqueueSecret();
-    SharedState.Suspension before = table.read().suspension();
+    SendingStateMachine.Suspension before = table.read().suspension();
     assertThat(before.untriedProbeAt()).isNotNull();
 
     UUID probe = earlyProbe().getFirst().eventId();

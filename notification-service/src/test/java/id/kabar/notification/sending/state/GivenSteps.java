@@ -12,7 +12,7 @@ import static id.kabar.notification.sending.failure.Scope.BY_FAILURE_KIND;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.sending.failure.Failure;
-import id.kabar.notification.sending.state.SharedState.Manual;
+import id.kabar.notification.sending.state.SendingStateMachine.Manual;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -21,8 +21,8 @@ import java.util.UUID;
 final class GivenSteps {
 
   static final Instant START = Instant.parse("2026-12-01T10:00:00Z");
-  static final SharedState ACTIVE =
-      new SharedState(
+  static final SendingStateMachine ACTIVE =
+      new SendingStateMachine(
           START, new Manual(ManualControl.AUTOMATIC, START, null, null), null, null, null);
 
   static final Call ORDINARY = Call.start(UUID.randomUUID(), "a@example.com", false, false);
@@ -39,8 +39,8 @@ final class GivenSteps {
 
   private GivenSteps() {}
 
-  static SharedState later(SharedState state, Duration time) {
-    return new SharedState(
+  static SendingStateMachine later(SendingStateMachine state, Duration time) {
+    return new SendingStateMachine(
         state.now().plus(time),
         state.manual(),
         state.outage(),

@@ -46,12 +46,12 @@ class SendingStateTest {
 
   private final ProviderTable table = mock();
   private final FailedCalls failedCalls = mock();
-  private SharedState stored = ACTIVE;
+  private SendingStateMachine stored = ACTIVE;
 
   @BeforeEach
   void tableHoldsOneState() {
     when(table.read()).thenAnswer(_ -> stored);
-    doAnswer(call -> stored = call.<UnaryOperator<SharedState>>getArgument(0).apply(stored))
+    doAnswer(call -> stored = call.<UnaryOperator<SendingStateMachine>>getArgument(0).apply(stored))
         .when(table)
         .update(any());
   }
@@ -239,11 +239,11 @@ class SendingStateTest {
         reason == SuspensionReason.MANUAL ? ManualControl.PAUSED : ManualControl.AUTOMATIC;
     boolean rateLimit = reason == SuspensionReason.THROTTLED && !quota;
     stored =
-        new SharedState(
+        new SendingStateMachine(
             START,
-            new SharedState.Manual(control, START, null, null),
-            new SharedState.Outage(START.minus(failingFor), null),
-            rateLimit ? null : new SharedState.Suspension(end, null, null, refusal, quota, 0),
+            new SendingStateMachine.Manual(control, START, null, null),
+            new SendingStateMachine.Outage(START.minus(failingFor), null),
+            rateLimit ? null : new SendingStateMachine.Suspension(end, null, null, refusal, quota, 0),
             rateLimit ? end : null);
     var sending =
         new SendingState(

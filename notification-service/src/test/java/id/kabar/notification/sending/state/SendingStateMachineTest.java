@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.sending.failure.Failure;
-import id.kabar.notification.sending.state.SharedState.Suspension;
+import id.kabar.notification.sending.state.SendingStateMachine.Suspension;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Explores every sequence of up to six steps, in which two instances may act in any order. */
-class SharedStateTest {
+class SendingStateMachineTest {
 
   private static final int LENGTH = 6;
   private static final Duration PAUSE = Duration.ofSeconds(10);
@@ -44,26 +44,26 @@ class SharedStateTest {
     CLAIM_OF_PROBE
   }
 
-  private record Step(String name, Kind kind, UnaryOperator<SharedState> transition) {}
+  private record Step(String name, Kind kind, UnaryOperator<SendingStateMachine> transition) {}
 
   /** The end of the lease is null unless a probe holds it. */
-  private record World(SharedState state, Instant leaseEnd) {}
+  private record World(SendingStateMachine state, Instant leaseEnd) {}
 
   private record Move(String path, World before, Step step, World after) {}
 
   private static final List<Step> STEPS =
       List.of(
-          new Step("probe starts", Kind.CLAIM_OF_PROBE, SharedStateTest::leased),
+          new Step("probe starts", Kind.CLAIM_OF_PROBE, SendingStateMachineTest::leased),
           new Step("11 s pass", Kind.TIME, it -> later(it, Duration.ofSeconds(11))),
           new Step("accepted", Kind.ORDINARY_RESULT, it -> it.afterSuccess(ORDINARY)),
           failing("down", Kind.ORDINARY_RESULT, ORDINARY, DOWN),
           failing("too fast", Kind.ORDINARY_RESULT, ORDINARY, TOO_FAST),
           failing("denied", Kind.OVERRIDES_PROBE, ORDINARY, DENIED),
           failing("quota spent", Kind.OVERRIDES_PROBE, ORDINARY, SPENT),
-          new Step("account retried", Kind.OVERRIDES_PROBE, SharedState::retryAccount),
+          new Step("account retried", Kind.OVERRIDES_PROBE, SendingStateMachine::retryAccount),
           new Step("probe accepted", Kind.RESULT_OF_PROBE, it -> it.afterSuccess(PROBE)),
           new Step("copy accepted", Kind.RESULT_OF_PROBE, it -> it.afterSuccess(PROBE_WITH_COPY)),
-          new Step("probe skipped", Kind.RESULT_OF_PROBE, SharedState::probeSkipped),
+          new Step("probe skipped", Kind.RESULT_OF_PROBE, SendingStateMachine::probeSkipped),
           failing("probe down", Kind.RESULT_OF_PROBE, PROBE, DOWN),
           failing("probe denied", Kind.RESULT_OF_PROBE, PROBE, DENIED),
           failing("probe too fast", Kind.RESULT_OF_PROBE, PROBE, TOO_FAST),
@@ -145,7 +145,7 @@ class SharedStateTest {
   }
 
   private static World take(Step step, World world) {
-    SharedState next = step.transition().apply(world.state());
+    SendingStateMachine next = step.transition().apply(world.state());
     return new World(
         next,
         switch (step.kind()) {
@@ -157,16 +157,16 @@ class SharedStateTest {
   }
 
   /** The conditions of claim.sql, for a timed probe and for that of an untried email. */
-  private static boolean permitsProbe(SharedState state) {
+  private static boolean permitsProbe(SendingStateMachine state) {
     Instant untried = state.suspension() == null ? null : state.suspension().untriedProbeAt();
     return state.status().mode() == SendingMode.PROBING
         || (untried != null && !untried.isAfter(state.now()) && !isPaused(state));
   }
 
-  private static SharedState leased(SharedState state) {
+  private static SendingStateMachine leased(SendingStateMachine state) {
     Suspension before = state.suspension();
     Suspension next = before.withTimes(state.now().plus(LEASE), null, before.accountPauseEnd());
-    return new SharedState(
+    return new SendingStateMachine(
         state.now(), state.manual(), state.outage(), next, state.throttledUntil());
   }
 
@@ -174,11 +174,11 @@ class SharedStateTest {
     return world.leaseEnd() != null && world.leaseEnd().isAfter(world.state().now());
   }
 
-  private static boolean isPaused(SharedState state) {
+  private static boolean isPaused(SendingStateMachine state) {
     return state.manual().control() == ManualControl.PAUSED;
   }
 
-  private static boolean isThrottled(SharedState state) {
+  private static boolean isThrottled(SendingStateMachine state) {
     return state.throttledUntil() != null && !state.throttledUntil().isBefore(state.now());
   }
 

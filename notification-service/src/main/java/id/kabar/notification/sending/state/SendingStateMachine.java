@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param suspension null unless only a probe can resume sending
  * @param throttledUntil the end of the latest pause after which sending resumes without a probe
  */
-record SharedState(
+record SendingStateMachine(
     Instant now,
     Manual manual,
     @Nullable Outage outage,
@@ -61,7 +61,7 @@ record SharedState(
     }
   }
 
-  SharedState afterSuccess(Call call) {
+  SendingStateMachine afterSuccess(Call call) {
     if (call.shopCopy() && refusal() != null) {
       return probeSkipped(); // only a customer's email proves that the account works
     }
@@ -70,14 +70,14 @@ record SharedState(
     return conclusive || suspension == null ? resumed() : this;
   }
 
-  SharedState afterFailure(Call call, Failure failure, Duration pause) {
+  SendingStateMachine afterFailure(Call call, Failure failure, Duration pause) {
     if (suspends(call, failure)) {
       return suspended(failure, now.plus(pause));
     }
     boolean throttles =
         failure.affectsAll()
             && (failure.retryAfter().isPositive() || failure.kind() == FailureKind.RATE_LIMIT);
-    SharedState next = throttles ? throttled(failure, now.plus(pause)) : this;
+    SendingStateMachine next = throttles ? throttled(failure, now.plus(pause)) : this;
     if (!call.probe()) {
       return next;
     }
@@ -85,7 +85,7 @@ record SharedState(
   }
 
   /** Ends the lease of a probe that has shown nothing. The pause of the account continues. */
-  SharedState probeSkipped() {
+  SendingStateMachine probeSkipped() {
     if (suspension == null) {
       return this;
     }
@@ -96,15 +96,15 @@ record SharedState(
   }
 
   /** Lets any email probe a rejected account at once. */
-  SharedState retryAccount() {
+  SendingStateMachine retryAccount() {
     return suspension == null || suspension.refusal() == null
         ? this
         : with(suspension.withTimes(now, suspension.untriedProbeAt(), null));
   }
 
   /** Time under an operator's pause does not count toward the hold. */
-  SharedState command(ManualControl control, String operator, String reason) {
-    return new SharedState(
+  SendingStateMachine command(ManualControl control, String operator, String reason) {
+    return new SendingStateMachine(
         now,
         new Manual(control, now, operator, reason),
         outage != null && isPaused() ? new Outage(now, outage.lastFailure()) : outage,
@@ -131,7 +131,7 @@ record SharedState(
         && failure.cause() == Cause.REJECTED;
   }
 
-  private SharedState suspended(Failure failure, Instant until) {
+  private SendingStateMachine suspended(Failure failure, Instant until) {
     boolean account = failure.kind() == FailureKind.ACCOUNT;
     boolean quota = failure.kind() == FailureKind.QUOTA;
     var next =
@@ -142,12 +142,12 @@ record SharedState(
             account ? failure.detail() : null,
             quota,
             failuresInDoubt() + (failure.isInDoubt() ? 1 : 0));
-    return new SharedState(now, manual, outageWith(failure), next, throttledUntil);
+    return new SendingStateMachine(now, manual, outageWith(failure), next, throttledUntil);
   }
 
   /** Never shortens an earlier pause. */
-  private SharedState throttled(Failure failure, Instant until) {
-    return new SharedState(
+  private SendingStateMachine throttled(Failure failure, Instant until) {
+    return new SendingStateMachine(
         now,
         manual,
         outageWith(failure),
@@ -157,14 +157,14 @@ record SharedState(
         latest(until, ifRunning(throttledUntil)));
   }
 
-  private SharedState resumed() {
+  private SendingStateMachine resumed() {
     return outage == null || isRunning(throttledUntil)
         ? this
-        : new SharedState(now, manual, null, null, throttledUntil);
+        : new SendingStateMachine(now, manual, null, null, throttledUntil);
   }
 
-  private SharedState with(Suspension next) {
-    return new SharedState(now, manual, outage, next, throttledUntil);
+  private SendingStateMachine with(Suspension next) {
+    return new SendingStateMachine(now, manual, outage, next, throttledUntil);
   }
 
   /** A pause that ended long ago does not count toward the hold. */
