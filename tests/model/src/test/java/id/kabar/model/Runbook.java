@@ -58,12 +58,10 @@ final class Runbook {
       } else {
         report.repeated = true;
         entrances.report(report);
-        if (report.is(Report.Type.EMAIL)) {
-          oweErasuresAfter(report);
-        }
       }
     }
-    entrances.readTable();
+    entrances.readTable(); // first, because a row's email reaches Kabar only now
+    owed.stream().filter(each -> each.is(Report.Type.EMAIL)).forEach(this::oweErasuresAfter);
   }
 
   /**
