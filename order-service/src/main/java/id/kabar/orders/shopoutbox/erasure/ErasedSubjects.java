@@ -59,6 +59,11 @@ final class ErasedSubjects {
     return orders.contains(row.report().orderNumber()) || emails.contains(row.email());
   }
 
+  /** Call it after {@link #includes}. */
+  boolean includesOrderOf(Stored row) {
+    return orders.contains(row.report().orderNumber());
+  }
+
   /** The ids of the row's email as JSON, if they may be derived from an erased former address. */
   @Nullable String idsFromErasedAddress(Stored row) {
     lookUp(Set.of(row));

@@ -31,6 +31,8 @@ final class ErasurePass {
   private final List<Stored> ofErased = new ArrayList<>();
   private final Map<Object, Stored> firstRows = new HashMap<>();
   private final Set<Stored> correctedFirstRows = new HashSet<>();
+  private final List<Stored> failedToOthers = new ArrayList<>();
+  private final Set<Object> disputed = new HashSet<>();
   private final List<Stored> unfinishedOfOrders = new ArrayList<>(); // once for all erasures
   private final Set<String> mentionedOrders = new HashSet<>();
   private List<AddressErasure> erasures = List.of();
@@ -76,6 +78,7 @@ final class ErasurePass {
     ofErased.clear();
     firstRows.clear();
     correctedFirstRows.clear();
+    failedToOthers.clear();
     unfinishedOfOrders.clear();
     erasures = requests.stream().map(it -> new AddressErasure(it, changes, kabar)).toList();
   }
@@ -119,6 +122,11 @@ final class ErasurePass {
     Stored first = firstRows.computeIfAbsent(row.subject(), _ -> row);
     if (!isAnotherPersons(row, payload)) {
       ofErased.add(row);
+    } else if (row.is("email") && erased.includesOrderOf(row)) {
+      failedToOthers.add(row); // such as a gift's notice, which names the erased person
+    }
+    if (row.disputed()) {
+      disputed.add(row.subject());
     }
     if (row.is("correction")
         && first.createsOrder()
@@ -156,7 +164,11 @@ final class ErasurePass {
     missingIds.forEach(changes::addEmailIds);
     long missed = ofErased.stream().filter(row -> !changes.close(row)).count();
     // They stay failed, so that a person notices if one was another customer's after all.
-    missed += correctedFirstRows.stream().filter(row -> !changes.blank(row, "failed")).count();
+    failedToOthers.removeIf(row -> disputed.contains(row.subject()));
+    missed +=
+        Stream.concat(correctedFirstRows.stream(), failedToOthers.stream())
+            .filter(row -> !changes.blank(row, "failed"))
+            .count();
     List<PendingErasure> completed =
         erasures.stream()
             .filter(it -> it.erase(unfinishedOfOrders, row -> covers(it, row), expired))

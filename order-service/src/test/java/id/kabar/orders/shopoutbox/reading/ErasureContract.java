@@ -17,6 +17,8 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.springframework.dao.DataAccessException;
 
@@ -83,6 +85,25 @@ interface ErasureContract extends ShopOutboxSteps {
 
     assertThat(column("payload").subList(4, 6))
         .containsExactly(json("A", ofAnotherCustomer), json("A", correctionTo("budi")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  default void erasureBlanksItsOrdersFailedEmailToAnotherPersonUnlessTheNumberIsDisputed(
+      boolean disputed) {
+    String notice =
+        ORDER_EMAIL.replaceFirst("\\{", "{\"to\": \"friend@example.com\", \"attachments\": 1, ");
+    insertDone("payment", "A", PAID.replace("ani", prefix() + "x"));
+    insert("email", "A", notice);
+    if (disputed) {
+      insert("payment", "A", PAID);
+    }
+    drain();
+
+    erase(kabar(), false);
+
+    assertThat(column("status").get(1)).isEqualTo("failed");
+    assertThat(column("payload").get(1) != null).as("it has its payload").isEqualTo(disputed);
   }
 
   @Test
