@@ -105,7 +105,9 @@ final class Rejections {
         Stream.concat(
                 orders.stream()
                     .filter(
-                        each -> each.isRejected() && each.rejections.contains(RejectionCause.OTHER_ADDRESS)),
+                        each ->
+                            each.isRejected()
+                                && each.rejections.contains(RejectionCause.OTHER_ADDRESS)),
                 waitingBefore.stream())
             .map(Report::addressAsRead)
             .collect(toCollection(HashSet::new));

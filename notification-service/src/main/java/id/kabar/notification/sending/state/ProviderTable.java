@@ -18,7 +18,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/** Stores the {@link SendingStateMachine} of all instances in the single row of {@code provider}. */
+/**
+ * Stores the {@link SendingStateMachine} of all instances in the single row of {@code provider}.
+ */
 @Component
 class ProviderTable {
 

@@ -30,7 +30,8 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * This instance's view of the {@link SendingStateMachine}, to which it reports the results of its calls.
+ * This instance's view of the {@link SendingStateMachine}, to which it reports the results of its
+ * calls.
  */
 @Component
 public class SendingState extends ProviderState implements ProbeLease {

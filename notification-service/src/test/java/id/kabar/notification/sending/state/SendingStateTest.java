@@ -243,7 +243,9 @@ class SendingStateTest {
             START,
             new SendingStateMachine.Manual(control, START, null, null),
             new SendingStateMachine.Outage(START.minus(failingFor), null),
-            rateLimit ? null : new SendingStateMachine.Suspension(end, null, null, refusal, quota, 0),
+            rateLimit
+                ? null
+                : new SendingStateMachine.Suspension(end, null, null, refusal, quota, 0),
             rateLimit ? end : null);
     var sending =
         new SendingState(

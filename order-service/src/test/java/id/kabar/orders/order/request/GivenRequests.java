@@ -1,6 +1,5 @@
 package id.kabar.orders.order.request;
 
-import id.kabar.orders.api.FieldDefault;
 import id.kabar.orders.api.Requests;
 import id.kabar.orders.event.Parcel;
 import id.kabar.orders.intake.origin.Origin;
