@@ -32,8 +32,10 @@ class ProviderTable {
       "set_config('idle_in_transaction_session_timeout', '5s', true)";
 
   private static final String READ = "select *, now() from provider";
+
+  /** A select would take a weaker table lock than the write, and could deadlock with DDL. */
   private static final String LOCK =
-      "select *, now(), " + IDLE_TIMEOUT + " from provider for no key update";
+      "update provider set manual = manual returning *, now(), " + IDLE_TIMEOUT;
 
   private static final String WRITE =
       """
