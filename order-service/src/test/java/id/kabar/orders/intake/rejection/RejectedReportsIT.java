@@ -209,6 +209,8 @@ class RejectedReportsIT {
 
   @Test
   void reportsAreBoundedInAgeAndNumberAndCounted() {
+    shop.sql()
+        .update("delete from rejected_report"); // the disputes of other tests are never pruned
     shop.report("/payments", PAYMENT, number, -1);
     shop.sql().update("update rejected_report set last_at = now() - interval '31 days'");
     reports.pruneAndSample();
