@@ -188,6 +188,13 @@ final class Restores {
           guarantees.faults.note(email, Fault.LEDGER_LOST);
         }
       }
+      // Limit: if a cancellation has overtaken a late payment, the payment's report causes its
+      // email.
+      if (report.is(Report.Type.PAYMENT) && report.state == State.DELAYED && also.test(report)) {
+        report.customer.reports.stream()
+            .filter(each -> each.isKind("paid-cancellation"))
+            .forEach(each -> guarantees.faults.note(each.email, Fault.LEDGER_LOST));
+      }
     }
   }
 
