@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -89,13 +90,15 @@ class PollLimitIT {
             "zstd",
             "max.request.size",
             4_000_000);
+    List<Future<?>> sent = new ArrayList<>();
     try (var producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
       for (int i = 0; i < RECORDS; i++) {
         var record = new ProducerRecord<>(topic, i % PARTITIONS, new byte[key], new byte[value]);
         record.headers().add("padding", new byte[header]);
-        var _ = producer.send(record);
+        sent.add(producer.send(record));
       }
     }
+    assertThat(sent).allSatisfy(Future::get);
   }
 }

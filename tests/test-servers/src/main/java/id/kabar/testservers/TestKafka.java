@@ -1,5 +1,6 @@
 package id.kabar.testservers;
 
+import static java.util.stream.Collectors.toMap;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -12,6 +13,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -43,7 +46,7 @@ public abstract sealed class TestKafka permits EmbeddedKafka, ContainerKafka {
 
   public abstract String bootstrapServers();
 
-  /** Returns when every partition has its leader; a topic that is there already stays as it is. */
+  /** Returns when every partition accepts records; a topic that is there already stays as it is. */
   public void createTopic(String name, int partitions) {
     createTopic(name, partitions, Map.of());
   }
@@ -63,12 +66,12 @@ public abstract sealed class TestKafka permits EmbeddedKafka, ContainerKafka {
         Thread.currentThread().interrupt();
         throw new IllegalStateException("interrupted", e);
       }
-      await("topic " + name + " has its leaders")
+      await("topic " + name + " accepts records")
           .atMost(PATIENCE)
           .pollDelay(Duration.ZERO)
           .pollInSameThread() // leaves no call pending when the client is closed
           .pollInterval(Duration.ofMillis(20))
-          .until(() -> hasLeaders(admin, name));
+          .until(() -> acceptsRecords(admin, name));
     }
   }
 
@@ -108,12 +111,21 @@ public abstract sealed class TestKafka permits EmbeddedKafka, ContainerKafka {
 
   public abstract void thaw();
 
-  private static boolean hasLeaders(Admin admin, String topic)
+  /**
+   * The broker names a partition's leader before it has created the log. In between, it can reject
+   * a producer's first batch and accept the second, and then rejects every retry of the first
+   * (KAFKA-15591). A query of the offsets succeeds only once the log exists.
+   */
+  private static boolean acceptsRecords(Admin admin, String topic)
       throws InterruptedException, ExecutionException {
     try {
-      return admin.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
-          .flatMap(description -> description.partitions().stream())
-          .allMatch(partition -> partition.leader() != null && !partition.leader().isEmpty());
+      Map<TopicPartition, OffsetSpec> partitions =
+          admin.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
+              .flatMap(description -> description.partitions().stream())
+              .collect(
+                  toMap(it -> new TopicPartition(topic, it.partition()), _ -> OffsetSpec.latest()));
+      admin.listOffsets(partitions).all().get();
+      return true;
     } catch (ExecutionException e) {
       if (e.getCause() instanceof UnknownTopicOrPartitionException) {
         return false; // the broker has not heard from its controller yet
