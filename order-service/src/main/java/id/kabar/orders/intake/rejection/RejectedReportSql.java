@@ -62,18 +62,26 @@ final class RejectedReportSql {
    * Any open report of the number may be theirs if it names another brand, or could be an order or
    * payment and has failed for anything but the order's status.
    */
+  private static final String HAS_SECOND_CUSTOMER =
+      """
+      exists (
+        select from rejected_report
+        where coalesce(order_number, order_id::text) = %s
+          and (problem ->> 'type' = :otherCustomer
+            or (kind in ('order', 'confirmation', 'payment', 'unknown') and problem ->> 'type' <> :notPending)))
+      """;
+
+  static final String SECOND_CUSTOMER = "select " + HAS_SECOND_CUSTOMER.formatted(":number");
+
   static final String ERASE_OF_ERASED_ORDER =
       """
       update rejected_report r
       set address_digests = null
       where id = :id
         and exists (select from orders o join erased_order e on e.order_id = o.id where o.order_number = r.order_number)
-        and not exists (
-          select from rejected_report
-          where coalesce(order_number, order_id::text) = r.order_number
-            and (problem ->> 'type' = :otherCustomer
-              or (kind in ('order', 'confirmation', 'payment', 'unknown') and problem ->> 'type' <> :notPending)))
-      """;
+        and not
+      """
+          + HAS_SECOND_CUSTOMER.formatted("r.order_number");
 
   /**
    * A report that was rejected without a valid reference is resolved by any reference. One that

@@ -157,12 +157,21 @@ public class RejectedReports {
 
   /** Returns whether the report belongs to an erased order, and then removes its digests. */
   public boolean eraseIfOfErasedOrder(long id) {
-    return jdbc.sql(RejectedReportSql.ERASE_OF_ERASED_ORDER)
-            .param("id", id)
-            .param("notPending", Problem.ORDER_NOT_PENDING.type().toString())
-            .param("otherCustomer", Problem.CUSTOMER_MISMATCH.type().toString())
-            .update()
-        > 0;
+    return withProblemTypes(RejectedReportSql.ERASE_OF_ERASED_ORDER).param("id", id).update() > 0;
+  }
+
+  /** Whether an open report suggests that a second customer has used an erased order's number. */
+  public boolean mayHaveSecondCustomer(String number) {
+    return withProblemTypes(RejectedReportSql.SECOND_CUSTOMER)
+        .param("number", number)
+        .query(Boolean.class)
+        .single();
+  }
+
+  private JdbcClient.StatementSpec withProblemTypes(String sql) {
+    return jdbc.sql(sql)
+        .param("notPending", Problem.ORDER_NOT_PENDING.type().toString())
+        .param("otherCustomer", Problem.CUSTOMER_MISMATCH.type().toString());
   }
 
   /** The disputes stay. */

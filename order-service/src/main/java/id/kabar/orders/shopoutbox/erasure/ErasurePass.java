@@ -163,8 +163,12 @@ final class ErasurePass {
   private List<PendingErasure> erase() {
     missingIds.forEach(changes::addEmailIds);
     long missed = ofErased.stream().filter(row -> !changes.close(row)).count();
+    // A restore can lose the rejected report of a dispute, but not the mark in its row.
+    failedToOthers.removeIf(
+        row ->
+            disputed.contains(row.subject())
+                || changes.reports().mayHaveSecondCustomer(row.report().orderNumber()));
     // They stay failed, so that a person notices if one was another customer's after all.
-    failedToOthers.removeIf(row -> disputed.contains(row.subject()));
     missed +=
         Stream.concat(correctedFirstRows.stream(), failedToOthers.stream())
             .filter(row -> !changes.blank(row, "failed"))

@@ -126,6 +126,11 @@ public class Reports {
     return new Outcome.Rejected(added.error(), added.dispute(), erased);
   }
 
+  /** Whether the failed rows of an erased order's number may be another customer's. */
+  public boolean mayHaveSecondCustomer(@Nullable String number) {
+    return number != null && rejected.mayHaveSecondCustomer(number);
+  }
+
   /** The type of a row, however the shop has padded or capitalized it. */
   public static String nameOf(@Nullable String type) {
     return TypedText.trimmed(requireNonNullElse(type, "")).toLowerCase(Locale.ROOT);

@@ -88,22 +88,25 @@ interface ErasureContract extends ShopOutboxSteps {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @ValueSource(strings = {"none", "row", "invalid row", "request"})
   default void erasureBlanksItsOrdersFailedEmailToAnotherPersonUnlessTheNumberIsDisputed(
-      boolean disputed) {
+      String dispute) {
     String notice =
         ORDER_EMAIL.replaceFirst("\\{", "{\"to\": \"friend@example.com\", \"attachments\": 1, ");
     insertDone("payment", "A", PAID.replace("ani", prefix() + "x"));
     insert("email", "A", notice);
-    if (disputed) {
-      insert("payment", "A", PAID);
+    switch (dispute) {
+      case "row" -> insert("payment", "A", PAID);
+      case "invalid row" -> insert("payment", "A", PAID.replace("100", "-1"));
+      case "request" -> api().post("/payments", json("A", PAID));
+      default -> {}
     }
     drain();
 
     erase(kabar(), false);
 
     assertThat(column("status").get(1)).isEqualTo("failed");
-    assertThat(column("payload").get(1) != null).as("it has its payload").isEqualTo(disputed);
+    assertThat(column("payload").get(1) == null).as("blanked").isEqualTo(dispute.equals("none"));
   }
 
   @Test
