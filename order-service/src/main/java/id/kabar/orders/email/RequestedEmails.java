@@ -30,9 +30,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.ErrorResponseException;
 
 /**
@@ -159,10 +161,18 @@ public class RequestedEmails {
             ? null
             : request.content(
                 settings.showPrivateSubjects(),
-                address ->
-                    (order != null && order.addresses().hasErased(address))
-                        || email.wasReaddressedFrom(address, request, namespace)));
+                erasedFrom(order).or(it -> email.wasReaddressedFrom(it, request, namespace))));
     return AcceptedEmail.of(email, order, warnings);
+  }
+
+  /** After a restore, the order may lack an erased address that only a lost correction had. */
+  private Predicate<EmailAddress> erasedFrom(@Nullable Order order) {
+    var repeatedErasures = SingletonSupplier.of(recovery::erasedAsFormer);
+    return address ->
+        order != null
+            && (order.addresses().contains(address)
+                ? order.addresses().hasErased(address)
+                : repeatedErasures.obtain().test(address));
   }
 
   private static void warnAboutRecipient(

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
@@ -217,7 +218,7 @@ public class RecoveryState {
         .query(
             (row, _) -> {
               var ids = List.of((UUID[]) row.getArray("event_ids").getArray());
-              return isOf(row, customer)
+              return addressOf(row).test(customer)
                   || ids.contains(derived.idIn(row.getObject("salt", UUID.class)))
                   || derived.eventIds().stream().anyMatch(ids::contains);
             })
@@ -225,16 +226,17 @@ public class RecoveryState {
         .contains(true);
   }
 
-  /** Whether a repeated erasure has removed this address from the orders that formerly had it. */
-  public boolean wasErasedAsFormer(EmailAddress address) {
-    return jdbc.sql(RecoverySql.FORMER_ONLY_ERASURES)
-        .query((row, _) -> isOf(row, address))
-        .list()
-        .contains(true);
+  /** The addresses that a repeated erasure has removed from the orders that formerly had them. */
+  public Predicate<EmailAddress> erasedAsFormer() {
+    var erasures =
+        jdbc.sql(RecoverySql.FORMER_ONLY_ERASURES).query((row, _) -> addressOf(row)).list();
+    return address -> erasures.stream().anyMatch(it -> it.test(address));
   }
 
-  private static boolean isOf(ResultSet erasure, EmailAddress address) throws SQLException {
-    return ErasedAddress.matches(erasure.getString("digest"), address, erasure.getString("salt"));
+  private static Predicate<EmailAddress> addressOf(ResultSet erasure) throws SQLException {
+    String digest = erasure.getString("digest");
+    String salt = erasure.getString("salt");
+    return address -> ErasedAddress.matches(digest, address, salt);
   }
 
   /** Whether a lost erasure removed this former address from an order before it had this event. */

@@ -75,7 +75,7 @@ class OrderNumbers {
       corrections.applyEarly(orders.save(order));
       if (first == null
           && !customer.isSameMailbox(order.customerEmail())
-          && recovery.wasErasedAsFormer(customer)) {
+          && recovery.erasedAsFormer().test(customer)) {
         order.restoreFirstAddress(order.addresses().erasedFirst(events.namespace()));
       }
     }

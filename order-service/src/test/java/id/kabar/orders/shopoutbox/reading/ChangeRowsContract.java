@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.reading;
 
+import static id.kabar.orders.email.GivenMessages.mime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -629,6 +630,33 @@ abstract class ChangeRowsContract {
           .doesNotContain("stranger");
       assertThat(column("payload").toString()).doesNotContain("stranger");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"A, false", "B, true"})
+  void messageAfterARestoreNamesAnErasedFormerAddressOnlyIfItsOrderHasIt(
+      String order, boolean named) {
+    backUp();
+    api.post("/payments", payment("A", "ani"));
+    correct("A", "stranger");
+    correct("A", "ani");
+    erase("stranger", true);
+    awaitErasures();
+    restore();
+    drain();
+    api.post("/payments", payment("A", "ani"));
+    pay("B", "stranger");
+    String mime = json("To: #stranger@example.com\r\nSubject: Hi\r\n\r\nHi");
+
+    api.post(
+        "/emails",
+        json("{'key': '#E', 'orderNumber': '#%s', ".formatted(order)) + mime(mime) + "}");
+
+    String stored =
+        ofEmail(
+            "(select encode(content, 'escape') from attachment a where a.event_id = e.event_id)");
+    assertThat(stored).contains("Subject: Hi");
+    assertThat(stored.contains("stranger")).isEqualTo(named);
   }
 
   @ParameterizedTest
