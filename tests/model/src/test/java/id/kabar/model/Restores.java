@@ -192,7 +192,7 @@ final class Restores {
       // email.
       if (report.is(Report.Type.PAYMENT) && report.state == State.DELAYED && also.test(report)) {
         report.customer.reports.stream()
-            .filter(each -> each.isKind("paid-cancellation"))
+            .filter(each -> each.isKind("paid-cancellation") && each.state != State.DELAYED)
             .forEach(each -> guarantees.faults.note(each.email, Fault.LEDGER_LOST));
       }
     }
