@@ -55,7 +55,10 @@ class AccidentsIT extends RunningService {
     GivenRequestedEmail.withLowStock(TEMPLATES);
     suspendSending();
     List<UUID> looped =
-        Stream.of("a.ni+1@bücher.example", "A.NI+1@xn--bcher-kva.example")
+        Stream.of(
+                "a.ni+1@bücher.example",
+                "A.NI+1@xn--bcher-kva.example",
+                "\"a.ni+1\"@bücher.example")
             .map(to -> queued(to, "Tea"))
             .toList();
     List<UUID> others =
@@ -79,7 +82,7 @@ class AccidentsIT extends RunningService {
 
     assertThat(List.of(planned, done, repeated))
         .map(it -> it.get("matched") + " " + it.get("discarded") + " " + it.get("withoutAddress"))
-        .containsExactly("2 0 2", "2 2 2", "0 0 2");
+        .containsExactly("3 0 2", "3 3 2", "0 0 2");
     assertThat(looped).map(this::deadLetterOf).containsOnly("DISCARDED WITHDRAWN");
     assertThat(one(String.class, "select string_agg(a::text, ' ') from dead_letter_audit a"))
         .contains("loop of")

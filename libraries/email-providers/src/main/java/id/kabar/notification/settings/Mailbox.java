@@ -1,11 +1,9 @@
 package id.kabar.notification.settings;
 
+import id.kabar.support.addresses.MailboxAddress;
 import jakarta.mail.internet.MimeUtility;
 import java.io.UncheckedIOException;
 import java.io.UnsupportedEncodingException;
-import java.net.IDN;
-import java.text.Normalizer;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +24,6 @@ public record Mailbox(String name, String address) {
   private static final Pattern COMMENTED = Pattern.compile("(\\S+) +\\(([^()\\p{Cc}]*)\\)");
   private static final Pattern NEEDS_QUOTES = Pattern.compile("[()<>\\[\\]:;@\\\\,.\"]");
   private static final Pattern ENCODED_WORD = Pattern.compile("=\\?(?=[^?]*\\?[bqBQ]\\?)");
-  private static final int IDNA = IDN.ALLOW_UNASSIGNED | IDN.USE_STD3_ASCII_RULES;
 
   /**
    * Parses {@code address} or {@code Name <address>}. A name with commas needs no quotes.
@@ -113,11 +110,15 @@ public record Mailbox(String name, String address) {
   }
 
   private static String normalized(String address) {
-    int at = address.lastIndexOf('@');
-    if (at < 1) {
+    if (address.lastIndexOf('@') < 1) {
       throw new IllegalArgumentException("The address is not of the form name@domain.");
     }
-    return localPart(address.substring(0, at)) + "@" + envelopeDomain(address.substring(at + 1));
+    MailboxAddress parts = MailboxAddress.of(address);
+    String local = localPart(parts.localPart());
+    if (!isDomain(parts.domain())) {
+      throw new IllegalArgumentException("The address has an invalid domain.");
+    }
+    return local + "@" + parts.asciiDomain();
   }
 
   private static String localPart(String local) {
@@ -130,17 +131,10 @@ public record Mailbox(String name, String address) {
     throw new IllegalArgumentException("The address has an invalid character before the @.");
   }
 
-  /** Punycode, unless the JDK's IDNA2003 would name another domain: straße is not strasse. */
-  private static String envelopeDomain(String domain) {
-    if (!DOT_ATOM.matcher(domain).matches() || domain.contains("'")) {
-      throw new IllegalArgumentException("The address has an invalid domain.");
-    }
-    if (isAscii(domain)) {
-      return domain;
-    }
-    String ascii = IDN.toASCII(domain, IDNA);
-    String expected = Normalizer.normalize(domain, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-    return IDN.toUnicode(ascii, IDNA).toLowerCase(Locale.ROOT).equals(expected) ? ascii : domain;
+  private static boolean isDomain(String domain) {
+    return DOT_ATOM.matcher(domain).matches()
+        && !domain.contains("'")
+        && (isAscii(domain) || MailboxAddress.punycode(domain).isPresent());
   }
 
   private static boolean isAscii(String text) {

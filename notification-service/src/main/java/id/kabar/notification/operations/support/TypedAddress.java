@@ -3,9 +3,8 @@ package id.kabar.notification.operations.support;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.settings.Mailbox;
 import id.kabar.notification.web.Problems;
+import id.kabar.support.addresses.MailboxAddress;
 import id.kabar.support.addresses.StoredAddress;
-import java.net.IDN;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The field {@code to} of an operator's request. */
@@ -17,12 +16,9 @@ final class TypedAddress {
     return typed == null || typed.isBlank() ? null : read(typed);
   }
 
-  /** An event may have the domain in Unicode or in Punycode. */
+  /** An event may have any spelling of the mailbox. */
   static StoredAddress spellings(String typed) {
-    String address = read(typed);
-    int domain = address.lastIndexOf('@') + 1;
-    String unicode = address.substring(0, domain) + IDN.toUnicode(address.substring(domain));
-    return new StoredAddress(List.of(typed.strip(), address, unicode));
+    return new StoredAddress(MailboxAddress.of(read(typed)).spellings());
   }
 
   /** Returns the address as it is written in an SMTP envelope. */
