@@ -22,7 +22,11 @@ function randomKey() {
 const pathOf = (order, email) => `/orders/${order.orderId}/emails/${email.id}`;
 
 const addressField = typedById('act-to', HTMLInputElement);
-byId('act').addEventListener('close', () => addressField.readOnly = false);
+let closedDialogs = 0;
+byId('act').addEventListener('close', () => {
+  closedDialogs++;
+  addressField.readOnly = false;
+});
 
 /**
  * Locks the dialog's address unless the request was certainly rejected: after a request that took effect, another address would get nothing.
@@ -31,19 +35,21 @@ byId('act').addEventListener('close', () => addressField.readOnly = false);
  * @returns {Promise<Order>}
  */
 async function postWithAddress(path, body) {
+  const dialog = closedDialogs;
+  const isShown = () => dialog === closedDialogs; // after Back, the field may belong to the next dialog
   const wasLocked = addressField.readOnly;
   addressField.readOnly = true;
   const order = await request('POST', path, body).catch(problem => {
     const explained = problem instanceof RequestFailed && problem.type;
     if (explained && problem.status < 500) {
-      addressField.readOnly &&= wasLocked;
+      if (isShown()) addressField.readOnly = wasLocked;
       throw problem;
     }
     // Closing the dialog unlocks the address, and the next dialog makes a new request.
-    const advice = addressField.readOnly ? 'so its address is locked. Repeating it sends no second email' : 'so check the order before you try again';
+    const advice = isShown() ? 'so its address is locked. Repeating it sends no second email' : 'so check the order before you try again';
     throw new Error(`${explained ? problem.message : 'Kabar did not respond.'} The request may have taken effect, ${advice}.`);
   });
-  addressField.readOnly &&= wasLocked;
+  if (isShown()) addressField.readOnly = wasLocked;
   return order;
 }
 

@@ -286,6 +286,36 @@ class OrderPageIT extends ServiceWithWebhooks {
     assertThat(browser.find("#act-to").getDomProperty("readOnly")).isEqualTo("false");
   }
 
+  @Test
+  void lateResponseLeavesTheNextDialogsAddressLocked() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    open("", "agent");
+    browser.run("location.hash = '#/orders/" + order + "'");
+    browser.run(
+        """
+        const send = fetch;
+        window.held = [];
+        window.fetch = async (url, options) => {
+          if (options.method === 'POST') await new Promise(release => held.push(release));
+          return send(url, options);
+        };
+        """);
+    browser.click("#emails .send-again");
+    browser.find("#act-to").sendKeys("no address", Keys.ENTER);
+    browser.run("history.back()");
+    eventually().until(() -> !browser.isVisible("#act"));
+    browser.run("history.forward()");
+    browser.click("#emails .send-again");
+    browser.find("#act-to").sendKeys("siti@neu.example", Keys.ENTER);
+
+    browser.run("held[0]()");
+
+    browser.shows("#notice", "The text");
+    assertThat(browser.errors()).singleElement().asString().contains("400");
+    assertThat(browser.find("#act-to").getDomProperty("readOnly")).isEqualTo("true");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "delivered, Sent before the address was corrected, false",
