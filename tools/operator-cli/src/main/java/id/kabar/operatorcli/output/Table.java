@@ -36,7 +36,7 @@ public final class Table {
   }
 
   public Table row(@Nullable Object... values) {
-    rows.add(Arrays.stream(values).map(value -> Objects.toString(value, "-")).toList());
+    rows.add(Arrays.stream(values).map(it -> JsonText.escaped(Objects.toString(it, "-"))).toList());
     return this;
   }
 

@@ -14,6 +14,12 @@ class OutputTest {
   }
 
   @Test
+  void cellCannotReverseTheRestOfItsRow() {
+    assertThat(new Table("reason", "by").row("a\u202Eb", "ani").lines())
+        .containsExactly("reason    by", "a\\u202Eb  ani");
+  }
+
+  @Test
   void outputThatGoesToNoTerminalHasNoColours() {
     assertThat(Terminal.styled(Style.fg_red, "plain")).isEqualTo("plain");
   }
