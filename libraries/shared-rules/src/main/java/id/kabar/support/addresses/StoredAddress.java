@@ -27,11 +27,12 @@ public record StoredAddress(Collection<String> spellings) {
   /**
    * Finds the address in text, in Java or with PostgreSQL's case-sensitive operator {@code ~}. An
    * apostrophe, dot or hyphen before it belongs to another address only if it follows a letter. No
-   * match starts within an escape of JSON.
+   * match starts within an escape of JSON, and the quotes of a local part may be escaped.
    */
   public String pattern() {
     String start = "(?:(?<![\\w%+&\\\\\u00c0-\u1fff])(?<!\\w[.'-])|(?<=\\\\[nrt]))";
-    return start + "(" + either().replace("\\@", "@|%40") + ")(?![\\w-]|\\.\\w)";
+    String address = either().replace("\\@", "@|%40").replace("\\\"", "\\\\?\"");
+    return start + "(" + address + ")(?![\\w-]|\\.\\w)";
   }
 
   public boolean isIn(String text) {

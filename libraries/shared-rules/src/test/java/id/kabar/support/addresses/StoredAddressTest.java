@@ -26,6 +26,14 @@ class StoredAddressTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"to \"ani\"@example.com", "to \\\"ani\\\"@example.com"})
+  void quotedLocalPartIsReplacedWholeAlsoInJson(String text) {
+    var quoted = new StoredAddress(List.of("\"ani\"@example.com"));
+
+    assertThat(text.replaceAll(quoted.pattern(), "erased")).isEqualTo("to erased");
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "rani@example.com",

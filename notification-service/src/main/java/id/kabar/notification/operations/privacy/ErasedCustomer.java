@@ -35,9 +35,9 @@ record ErasedCustomer(StoredAddress address, Set<UUID> orders, Set<UUID> kept) {
     String recipient = event.text("customerEmail");
     if (recipient != null && Addresses.isValid(recipient)) {
       return hasAddress(recipient)
-          || (isKept(event, order) && inJson().isIn(event.json().toString()));
+          || (isKept(event, order) && address.isIn(event.json().toString()));
     }
-    return payload != null && inJson().isIn(new String(payload, UTF_8));
+    return payload != null && address.isIn(new String(payload, UTF_8));
   }
 
   /** Whether the email loses only the address. One that was redirected to it is erased. */
@@ -60,15 +60,7 @@ record ErasedCustomer(StoredAddress address, Set<UUID> orders, Set<UUID> kept) {
       JsonNode event = JsonMapper.shared().reader(USE_BIG_DECIMAL_FOR_FLOATS).readTree(payload);
       text = ((ObjectNode) event).put("customerEmail", OrderService.WITHHELD).toString();
     }
-    return text.replaceAll(inJson().pattern(), "erased").getBytes(UTF_8);
-  }
-
-  /** JSON escapes the quotes of a local part. */
-  private StoredAddress inJson() {
-    return new StoredAddress(
-        address.spellings().stream()
-            .flatMap(it -> Stream.of(it.replace("\"", "\\\""), it))
-            .toList());
+    return text.replaceAll(address.pattern(), "erased").getBytes(UTF_8);
   }
 
   /** Whether the event is of one of their orders or requested emails. */

@@ -75,7 +75,7 @@ final class FormerAddressSql {
         from json_each(convert_from(body, 'UTF8')::json) f)
       where status < 300
         and jsonb_exists(:current::jsonb, %1$s)
-        and replace(convert_from(body, 'UTF8'), '\\"', '"') ~ :inText
+        and convert_from(body, 'UTF8') ~ :inText
       """
           .formatted(ErasureSql.ORDER_OF_RESPONSE);
 

@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class FormerAddressIT {
 
   private static final String ORDER =
-      "{'orderNumber': '#', 'customerEmail': 'Wrong#@example.com', 'customerName': 'Name #', 'totalAmount': 9, 'data': {'login': 'as\\nwrong#@example.com', 'url': '?to=wrong#%40example.com'}}";
+      "{'orderNumber': '#', 'customerEmail': 'Wrong#@example.com', 'customerName': 'Name #', 'totalAmount': 9, 'data': {'login': 'as\\nwrong#@example.com', 'url': '?to=wrong#%40example.com', 'quoted': '\\'wrong#\\'@example.com'}}";
   private static final String CORRECTION =
       "{'orderNumber': '#', 'customerEmail': 'right#@example.com', 'reason': 'was wrong#@example.com'}";
   private static final String REFUND =
