@@ -45,6 +45,13 @@ class OtherAddressesTest {
   }
 
   @Test
+  void hiddenNamesStayDistinct() {
+    String json = "{\"budi@example.com\":1,\"Budi@example.com\":2}";
+
+    assertThat(hide(json, BUDI)).isEqualTo("{\"(another address)\":1,\"(another address) 2\":2}");
+  }
+
+  @Test
   void keepsEmojiAndHalvesOfCharacters() {
     String json = "{\"🌸\":\"🌸 \\ud83c a \\udf38 $1 \\\\\"}";
 
