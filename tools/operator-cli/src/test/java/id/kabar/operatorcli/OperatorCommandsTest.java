@@ -91,7 +91,7 @@ class OperatorCommandsTest {
           {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"a move","failures":["It fails"]} | Sending is paused by dewi: a move / It fails
           {"gate":"OPEN","verifyingLedger":true,"failures":["It fails"]} | Sending is suspended until the ledger is verified. / It fails
           {"gate":"OPEN","manual":"FORCED","verifyingLedger":true} | Sending is suspended until the ledger is verified, which requires Kafka.
-          {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"they move"} | Sending is paused by dewi: they move
+          {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"they\u202Emove"} | Sending is paused by dewi: they\\u202Emove
           {"gate":"OPEN","manual":"FORCED","manualBy":"dewi","manualReason":"it works"} | Sending is forced by dewi: it works
           {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: the provider is unavailable.
           {"gate":"PROBE","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: probing the provider with one email.

@@ -119,8 +119,7 @@ public final class Email {
           text(email, "kind"), text(email, "requestedLocale"), text(email, "language"));
     }
     email.path("warnings").forEach(warning -> Terminal.caution("%s", warning.asString()));
-    Terminal.title("%s", text(email, "subject"));
-    Terminal.info("%s", email.path("text").asString(""));
+    Terminal.email(text(email, "subject"), email.path("text").asString(""));
     for (JsonNode file : email.path("attachments")) {
       Terminal.info(
           "Attachment: %s (%s, %s bytes)",

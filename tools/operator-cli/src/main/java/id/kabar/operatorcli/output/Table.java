@@ -35,6 +35,7 @@ public final class Table {
     rows.add(List.of(headings));
   }
 
+  /** Escapes the values as {@link Terminal} would, so that their widths are right. */
   public Table row(@Nullable Object... values) {
     rows.add(Arrays.stream(values).map(it -> JsonText.escaped(Objects.toString(it, "-"))).toList());
     return this;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
 
-/** Prints messages: colors on a terminal, plain text elsewhere. */
+/** Prints messages: colors on a terminal, plain text elsewhere. It escapes direction characters. */
 public final class Terminal {
 
   /** How messages call the command; the output has the name by which it was started. */
@@ -56,6 +56,12 @@ public final class Terminal {
 
   public static void error(String format, @Nullable Object... values) {
     print(System.err, styled(Style.fg_red, "kabar:") + " " + format, values);
+  }
+
+  /** Keeps the direction characters, which an email in a right-to-left language needs. */
+  public static void email(String subject, String text) {
+    System.out.println(styled(Style.bold, subject));
+    System.out.println(text);
   }
 
   /** A remark that must not become part of the output. */
@@ -101,7 +107,7 @@ public final class Terminal {
     String command = System.getProperty("kabar.command", COMMAND);
     stream.println(
         SUGGESTION
-            .matcher(text)
+            .matcher(JsonText.escaped(text))
             .replaceAll(
                 found ->
                     Matcher.quoteReplacement(

@@ -23,12 +23,12 @@ class EmailTest {
     Path file = Files.writeString(data.resolve("refund.json"), "{\"amount\": 5}\r\n", UTF_16);
     Path html = data.resolve("out/refund.html");
     try (var deployment =
-        new FakeDeployment("{\"text\":\"Refunded\",\"html\":\"<p>\\nRefunded\"}")) {
+        new FakeDeployment("{\"text\":\"\u200FRefunded\",\"html\":\"<p>\\nRefunded\"}")) {
       assertThat(
               deployment
                   .kabar("email", "preview", "refund", file.toString(), "--html=" + html)
                   .output())
-          .contains("Refunded");
+          .contains("\u200FRefunded");
       assertThat(deployment.requests())
           .containsExactly("POST /email/preview {\"fields\":{\"amount\":5},\"kind\":\"refund\"}");
       assertThat(html).hasContent("<p>\nRefunded");
