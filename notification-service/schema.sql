@@ -1085,11 +1085,8 @@ CREATE TABLE replay_job (
     per_second integer NOT NULL,
     state text DEFAULT 'RUNNING' NOT NULL,
     letters integer NOT NULL,
-    replayed integer DEFAULT 0 NOT NULL,
     refused integer DEFAULT 0 NOT NULL,
-    waits_for text,
     created_at timestamptz DEFAULT now() NOT NULL,
-    due_at timestamptz DEFAULT now() NOT NULL,
     ended_at timestamptz,
     ended_by text,
     refusals json DEFAULT '[]'::json NOT NULL,
@@ -1100,9 +1097,7 @@ CREATE TABLE replay_job (
 );
 ALTER TABLE replay_job ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY;
 ALTER TABLE replay_job ADD CONSTRAINT replay_job_pkey PRIMARY KEY (id);
-CREATE INDEX replay_job_by_due_time ON replay_job (due_at) WHERE (state = 'RUNNING');
 CREATE INDEX replay_job_ended_by_age ON replay_job (ended_at) WHERE (ended_at IS NOT NULL);
-CREATE UNIQUE INDEX replay_job_one_redrive ON replay_job (kind) WHERE ((kind = 'REDRIVE') AND (state = 'RUNNING'));
 
 -- The dead letters of a replay job. An item is WAITING until it has its audit entry, and then REPLAYED.
 CREATE TABLE replay_item (
@@ -1131,23 +1126,6 @@ select i.job_id, i.position, i.letter_id, i.due_at as at, j.requested_by as oper
 from replay_item i
 join replay_job j on j.id = i.job_id
 where i.state = 'WAITING' and i.due_at <= now();
-
--- Each replay job with the number of its unclaimed emails (in_inbox), and its due dead letters counted by their current
--- state (today).
-create view replay_job_progress as
-select j.*,
-       (select count(*) from inbox where job_id = j.id) as in_inbox,
-       (select json_object_agg(state, count)
-        -- An erasure resolves a dead letter too, although its email was not sent.
-        from (select case when d.state = 'RESOLVED'
-                               and (select state from processed_event where event_id = d.event_id) = 'ERASED'
-                          then 'DISCARDED' else d.state
-                     end as state,
-                     count(*)
-              from dead_letter d
-              where id in (select letter_id from replay_item where job_id = j.id and due_at <= now())
-              group by 1) counts) as today
-from replay_job j;
 
 -- Blanks the operators' reasons for these dead letters, and returns their ids. A bulk action, which concerned several
 -- orders, keeps its reason.

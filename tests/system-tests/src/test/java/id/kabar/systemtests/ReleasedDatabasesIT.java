@@ -29,10 +29,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class ReleasedDatabasesIT {
 
-  /** V172 writes due_at instead of settled_at, and V609 drops the others. */
+  /** V172 writes due_at instead of settled_at, and V609 and V700 drop the others. */
   private static final Map<String, String> OBSOLETE_COLUMNS =
       Map.of(
           "replay_item", "settled_at",
+          "replay_job", "replayed, waits_for, due_at",
           "processed_event", "former_bodies",
           "corrected_order_state", "next_since");
 
@@ -154,7 +155,8 @@ class ReleasedDatabasesIT {
   private static List<String> rowsOf(Database database, String table) {
     String obsolete = OBSOLETE_COLUMNS.getOrDefault(table, "");
     return database.texts(
-        "select jsonb_strip_nulls(to_jsonb(t)) - '%s' from %s t".formatted(obsolete, table));
+        "select jsonb_strip_nulls(to_jsonb(t)) - '{%s}'::text[] from %s t"
+            .formatted(obsolete, table));
   }
 
   private static List<String> missingFrom(Database database, String table, List<String> rows) {
