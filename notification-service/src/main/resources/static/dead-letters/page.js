@@ -24,10 +24,9 @@ function showEach(parent, prefix, records, create, update) {
   records.forEach((record, position) => update(parent.children[position], record));
 }
 
-// Replays. Version 0.12.0 responds without `summary` and `outcomes`.
+// Replays
 
-const jobInWords = job => `Replay ${job.id} by ${job.request.by} ${job.summary ? `is ${job.summary}` : 'has no known result'}.`
-    + (job.waitsFor ? ` Waiting for ${job.waitsFor}.` : '');
+const jobInWords = job => `Replay ${job.id} by ${job.request.by} is ${job.summary}.` + (job.waitsFor ? ` Waiting for ${job.waitsFor}.` : '');
 
 const cancelJob = id => request('POST', `/dead-letters/jobs/${id}/cancel`).then(job => announce(jobInWords(job)), showProblem).then(refresh);
 
@@ -35,9 +34,9 @@ const jobItem = ({ id }) => element('li', '', element('p'), Object.assign(elemen
     Object.assign(button('Cancel', () => cancelJob(id), 'may-operate'), { ariaLabel: 'Cancel replay ' + id }));
 
 function showJobs(jobs) {
-  const recent = jobs.filter(job => job.state === 'RUNNING' || job.outcomes?.BEING_SENT || Date.now() - new Date(job.endedAt) < 600000).slice(0, 5);
+  const recent = jobs.filter(job => job.state === 'RUNNING' || job.outcomes.BEING_SENT || Date.now() - new Date(job.endedAt) < 600000).slice(0, 5);
   byId('jobs-section').hidden = recent.length === 0;
-  byId('jobs-section').classList.toggle('ended', recent.every(job => job.state !== 'RUNNING' && !job.outcomes?.FAILED_AGAIN));
+  byId('jobs-section').classList.toggle('ended', recent.every(job => job.state !== 'RUNNING' && !job.outcomes.FAILED_AGAIN));
   showEach(byId('jobs'), 'job-', recent, jobItem, (item, job) => {
     const [text, progress, cancel] = item.children;
     text.textContent = jobInWords(job);

@@ -86,10 +86,9 @@ export function sendAgain(order, email, address = 'optional', action = 'Send aga
   });
 }
 
-/** @param {Order} corrected has no count if version 0.12.0 has responded */
+/** @param {Order} corrected */
 function resendsInWords({ resent }) {
-  if (resent === undefined) return '';
-  return resent > 0 ? ` ${plural(resent, 'email')} will be sent again.` : ' No email was sent again to this address.';
+  return resent ? ` ${plural(resent, 'email')} will be sent again.` : ' No email was sent again to this address.';
 }
 
 /**

@@ -139,7 +139,9 @@ public final class GivenDirectory implements ResponseDefinitionTransformerV2 {
   private Object search(String text, boolean partial) {
     var result = new HashMap<>(matches(text));
     result.put("partialAddresses", partial);
+    result.put("moreRejectedReports", false);
     result.put("otherDomains", List.of());
+    result.put("moreOtherDomains", false);
     if (partial && text.endsWith("@gmail.com")) {
       result.put("otherDomains", matches(text.replace("@gmail", "@gmial")).get("matches"));
     }

@@ -41,11 +41,11 @@ public final class GivenOrders {
   private static final Map<String, String> EMPTY_LISTS =
       Map.of(
           "/orders", "{\"orders\":[]}",
-          "/emails", "{\"emails\":[]}",
+          "/emails", "{\"emails\":[],\"more\":false}",
           "/events/[^/]+/attachments", "{\"attachments\":[]}",
           "/corrected-orders", "{\"nextCursor\":\"%s\"}".formatted(new UUID(0, 0)),
           "/rejected-reports",
-              "{\"open\":0,\"reports\":[],\"wrongRecipients\":{\"open\":0,\"rows\":0,\"lastHour\":0}}",
+              "{\"open\":0,\"reports\":[],\"more\":false,\"wrongRecipients\":{\"open\":0,\"rows\":0,\"lastHour\":0}}",
           "/shop-outbox", NO_SHOP_OUTBOX);
 
   private static final Instant PAID_AT = Instant.parse("2026-11-30T10:15:30.123456Z");
@@ -134,7 +134,7 @@ public final class GivenOrders {
         """
         {"open":1,"reports":[{"id":7,"kind":"payment","orderNumber":"%s","attempts":1,"status":400,
          "firstAt":"2026-11-30T10:15:00Z","lastAt":"2026-11-30T10:15:00Z","detail":"totalAmount is required",
-         "wrongRecipient":false}],"wrongRecipients":{"open":0,"rows":0,"lastHour":0}}
+         "wrongRecipient":false}],"more":false,"wrongRecipients":{"open":0,"rows":0,"lastHour":0}}
         """
             .formatted(number);
     server.stubFor(get("/rejected-reports").willReturn(okJson(reports)));
@@ -145,7 +145,7 @@ public final class GivenOrders {
                 okJson(
                     reports.replace(
                         "\"open\":1,\"reports\"",
-                        "\"matches\":[],\"more\":false,\"otherDomains\":[],\"partialAddresses\":false,\"rejectedReports\""))));
+                        "\"matches\":[],\"moreRejectedReports\":false,\"otherDomains\":[],\"moreOtherDomains\":false,\"partialAddresses\":false,\"rejectedReports\""))));
     for (var each : Map.of("/rejected-reports", reports, "/orders", "{\"orders\":[]}").entrySet()) {
       server.stubFor(
           get(urlPathEqualTo(each.getKey()))
@@ -365,7 +365,10 @@ public final class GivenOrders {
       server.stubFor(
           get(urlPathEqualTo("/emails"))
               .withQueryParam(field, equalTo(value.asString("")))
-              .willReturn(okJson(JsonMapper.shared().writeValueAsString(Map.of("emails", found)))));
+              .willReturn(
+                  okJson(
+                      JsonMapper.shared()
+                          .writeValueAsString(Map.of("emails", found, "more", false)))));
     }
   }
 

@@ -4,8 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import id.kabar.support.addresses.Reasons;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,10 +33,10 @@ public class OrderDirectory {
   public record Matches(
       List<Match> matches,
       List<RejectedReport> rejectedReports,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) boolean moreRejectedReports,
+      boolean moreRejectedReports,
       boolean more,
       List<Match> otherDomains,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) boolean moreOtherDomains,
+      boolean moreOtherDomains,
       boolean partialAddresses) {}
 
   /** An order, or a requested email if it has a kind and a key. */

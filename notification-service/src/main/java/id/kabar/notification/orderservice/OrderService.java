@@ -59,8 +59,7 @@ public class OrderService {
   /** If {@code more} is true, the list is full, so that older emails may match too. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Emails(
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestedEmail> emails,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) boolean more) {}
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestedEmail> emails, boolean more) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Attachments(List<AttachmentSummary> attachments) {}

@@ -1,8 +1,6 @@
 package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RejectedReports(
-    int open,
-    List<RejectedReport> reports,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean more,
-    WrongRecipients wrongRecipients) {
+    int open, List<RejectedReport> reports, boolean more, WrongRecipients wrongRecipients) {
 
   /** The open reports of emails whose recipient is their only error, and their failed rows. */
   @JsonIgnoreProperties(ignoreUnknown = true)

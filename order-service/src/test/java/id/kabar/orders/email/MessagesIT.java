@@ -248,7 +248,8 @@ class MessagesIT {
         send("'reference': 7, " + mime(written.formatted(customer.toUpperCase(Locale.ROOT), "")));
     shop.report("/emails/" + email.text("id") + "/recipients", "{'to': 'budi@example.com'}");
 
-    shop.post("/erasures/former-only", "{\"address\": \"" + customer + "\"}", Shop.operator());
+    shop.post(
+        "/erasures", "{\"address\": \"" + customer + "\", \"formerOnly\": true}", Shop.operator());
 
     String erased = "x".repeat(customer.length());
     assertThat(mimeOf(email).body())
@@ -263,7 +264,8 @@ class MessagesIT {
         key,
         customer);
     shop.report("/corrections", "{'orderNumber': '%s', 'customerEmail': 'budi@example.com'}", key);
-    shop.post("/erasures/former-only", "{\"address\": \"" + customer + "\"}", Shop.operator());
+    shop.post(
+        "/erasures", "{\"address\": \"" + customer + "\", \"formerOnly\": true}", Shop.operator());
 
     Response email =
         send("'orderNumber': '" + key + "', " + mime("To: " + customer + "\nSubject: a\n\nb"));

@@ -18,6 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A deployment whose services are one HTTP server in this JVM, which records their requests. */
 public final class FakeDeployment implements AutoCloseable {
@@ -97,11 +100,20 @@ public final class FakeDeployment implements AutoCloseable {
       if (response.equals(NO_RESPONSE)) {
         return;
       }
-      byte[] bytes = response.getBytes(UTF_8);
+      boolean search = request.startsWith("GET /orders?") || request.startsWith("GET /search?");
+      byte[] bytes = (search ? withMoreFields(response) : response).getBytes(UTF_8);
       headers.forEach(exchange.getResponseHeaders()::set);
       exchange.sendResponseHeaders(STATUSES.getOrDefault(response, 200), bytes.length);
       exchange.getResponseBody().write(bytes);
     }
+  }
+
+  /** The lists of a search are complete unless the test says otherwise. */
+  private static String withMoreFields(String response) {
+    ObjectNode found = JsonMapper.shared().readTree(response).asObject();
+    Stream.of("more", "moreOrders", "moreEmails", "moreRejectedReports", "moreOtherDomains")
+        .forEach(field -> found.putIfAbsent(field, found.booleanNode(false)));
+    return found.toString();
   }
 
   @Override

@@ -228,7 +228,6 @@ class OperatorCommandsTest {
           """
           --all    | "state":"DONE","summary":"done: 1 replaced by a new email" | Replay 3 is done: 1 replaced by a new email.
           --all    | "state":"DONE","summary":"still sending: 1 being sent"     | Replay 3 is still sending: 1 being sent.
-          --all    | "state":"DONE","replayed":1,"refused":2,"today":{}         | Replay 3 has started.
           --detach | "state":"DONE"                                             | Replay 3 has started.
           --json   | "state":"DONE"                                             | { "id" : 3, "state" : "DONE" }
           """)
@@ -249,7 +248,7 @@ class OperatorCommandsTest {
         List.of(
                 "{'job':{'id':3}}",
                 "{'state':'RUNNING','waitsFor':'sending to the provider to resume'}",
-                "{'state':'DONE'}")
+                "{'state':'DONE','summary':'done: 1 sent'}")
             .iterator();
     try (var deployment = new FakeDeployment(_ -> responses.next().replace('\'', '"'))) {
       assertThat(deployment.kabar("dead-letters", "replay", "7").errors())

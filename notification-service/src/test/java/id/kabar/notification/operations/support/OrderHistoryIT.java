@@ -96,7 +96,6 @@ class OrderHistoryIT extends RunningService {
     assertThat(operator().call("GET", "/orders/x", null).status()).isEqualTo(400);
   }
 
-  /** For any other address, order-service responds as 0.12.0 does, without these fields. */
   @Test
   void searchesSayWhichListsOrderServiceHasCutOff() {
     ORDERS.cutsOffListsOf("busy@example.com");

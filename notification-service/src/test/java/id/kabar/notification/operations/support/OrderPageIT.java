@@ -174,24 +174,6 @@ class OrderPageIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void correctionClaimsNoCountIfAnOlderServiceResponds() {
-    UUID order = orderWithBouncedReceipt();
-    open("#/orders/" + order, "agent");
-    browser.run(
-        """
-        const send = fetch;
-        window.fetch = async (url, options) => {
-          const response = await send(url, options);
-          return options.method === 'POST' ? Response.json({ ...await response.json(), resent: undefined }) : response;
-        };
-        """);
-    browser.click("#emails .correct-address");
-
-    assertThat(correct(browser, order, "siti@neu.example")).doesNotContain("sent again");
-    browser.shows("#emails > :nth-child(2) .summary", "accepted");
-  }
-
-  @Test
   void arrivalIsNotClaimedForAnEmailThatAColleagueHasSentMeanwhile() {
     UUID order = orderWithUnknownOutcome();
     open("#/orders/" + order, "agent");

@@ -83,7 +83,11 @@ class ErasureController {
     return erased;
   }
 
-  @Operation(summary = "Erase with formerOnly", description = "Requires operator credentials.")
+  @Operation(
+      summary = "Erase with formerOnly",
+      description =
+          "Requires operator credentials. The CLI of 0.13.0 calls this route, and the next release removes it. Call `POST /erasures` with `formerOnly` instead.",
+      deprecated = true)
   @ApiResponse(responseCode = "200", description = "What was erased")
   @PostMapping(path = "/erasures/former-only", produces = "application/json")
   Erased eraseFormerOnly(@RequestBody Forget request, Principal operator) {

@@ -39,7 +39,7 @@ final class ReplayReport {
     if (!job.isObject()) {
       return "Nothing was replayed, because no open dead letter matched.";
     }
-    if (text(job, "state").equals("RUNNING") || !job.has("summary")) { // 0.12.0 has no summary
+    if (text(job, "state").equals("RUNNING")) {
       return sentence(
           job, "Replay {id} has started. `kabar dead-letters jobs {id}` shows its progress.");
     }

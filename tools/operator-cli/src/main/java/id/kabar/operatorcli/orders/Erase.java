@@ -144,9 +144,9 @@ public final class Erase implements Callable<Integer> {
       response =
           orders.call(
               "POST",
-              scope.formerOnly ? "/erasures/former-only" : "/erasures",
-              scope.all
-                  ? Map.of("address", address, "formerOnly", false)
+              "/erasures",
+              scope.isChosen()
+                  ? Map.of("address", address, "formerOnly", scope.formerOnly)
                   : Map.of("address", address));
       if (response.status() >= 500) { // such as a proxy's timeout
         response.orFail();

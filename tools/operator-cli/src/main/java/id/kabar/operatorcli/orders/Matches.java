@@ -20,13 +20,13 @@ final class Matches {
   /** Empty if nothing was found. */
   static String describe(JsonNode found) {
     return section("A search for it finds:", found.path("matches"))
-        + (found.path("more").asBoolean(false)
+        + (found.required("more").asBoolean()
             ? "\nThere are more matches. A longer text narrows the search."
             : "")
         + section(
             "The same name at other domains, possibly another person's:",
             found.path("otherDomains"))
-        + (found.path("moreOtherDomains").asBoolean(false)
+        + (found.required("moreOtherDomains").asBoolean()
             ? "\nThere are more matches at other domains."
             : "");
   }

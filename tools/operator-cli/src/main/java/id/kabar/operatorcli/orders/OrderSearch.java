@@ -55,7 +55,7 @@ final class OrderSearch {
   }
 
   private static JsonNode warnIfCutOff(JsonNode found) {
-    if (found.path("moreOrders").asBoolean(false)) {
+    if (found.required("moreOrders").asBoolean()) {
       Terminal.note(
           "Only the latest orders are shown. `./kabar export --address ADDRESS` has all.");
     }

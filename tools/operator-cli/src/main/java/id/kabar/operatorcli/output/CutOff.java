@@ -9,7 +9,7 @@ public final class CutOff {
 
   /** For a response with a field that says whether there may be more entries. */
   public static void ifMore(JsonNode response, String field, String entries) {
-    ifMore(response.path(field).asBoolean(false), entries);
+    ifMore(response.required(field).asBoolean(), entries);
   }
 
   public static void ifMore(boolean more, String entries) {

@@ -83,6 +83,9 @@ class EraseTest {
       var result = deployment.kabar("erase", "--address", "a@example.com", "--former-only");
 
       assertThat(result.output()).contains("Kept 1 order");
+      assertThat(deployment.requests().getFirst())
+          .startsWith("POST /erasures ")
+          .contains("\"formerOnly\":true");
       assertThat(deployment.requests().getLast())
           .endsWith("\"orders\":[],\"kept\":[\"k\"],\"events\":[]}");
     }
@@ -194,7 +197,11 @@ class EraseTest {
       assertThat(result.code()).isNotZero();
       assertThat(result.errors()).contains("404");
       assertThatThrownBy(() -> answer(deployment, "erase")).isInstanceOf(ServerFailed.class);
-      assertThat(deployment.requests()).noneMatch(it -> it.startsWith("POST /erasures "));
+      assertThat(deployment.requests())
+          .filteredOn(it -> it.startsWith("POST /erasures "))
+          .singleElement()
+          .asString()
+          .contains("\"formerOnly\":true");
     }
   }
 
@@ -324,7 +331,7 @@ class EraseTest {
                 IntStream.rangeClosed(1, 20_000).boxed().toList(),
                 IntStream.rangeClosed(0, 10_000).boxed().toList());
     return new FakeDeployment(
-        request -> request.contains("former-only") ? erased : notificationService.apply(request));
+        request -> request.contains("formerOnly") ? erased : notificationService.apply(request));
   }
 
   private static String summary(JsonNode request) {

@@ -199,23 +199,6 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
   }
 
   @Test
-  void replayOfThePreviousReleaseIsShownWithoutCounts() {
-    rejected();
-    open();
-    browser.run(
-        """
-        const send = fetch;
-        window.fetch = async (url, options) => new Response(
-            JSON.stringify(await (await send(url, options)).json(), (name, value) => ['summary', 'outcomes'].includes(name) ? undefined : value));
-        """);
-
-    browser.click("#replay-all");
-    browser.click("#act-do");
-
-    browser.shows("#jobs", "by operator has no known result.");
-  }
-
-  @Test
   void dialogCannotBeCancelledWhileItsRequestRuns() {
     long id = idOf(rejected());
     open();
