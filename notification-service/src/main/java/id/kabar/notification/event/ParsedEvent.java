@@ -1,5 +1,6 @@
 package id.kabar.notification.event;
 
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,6 +39,11 @@ public record ParsedEvent(
   /** The event under which order-service keeps the personal fields, the message and the files. */
   public UUID original() {
     return lineage.sources().isEmpty() ? envelope.eventId() : lineage.sources().getFirst();
+  }
+
+  /** The number of its order, or else that order's id. */
+  public String order() {
+    return Objects.requireNonNullElse(fields.text("orderNumber"), envelope.orderId().toString());
   }
 
   /**

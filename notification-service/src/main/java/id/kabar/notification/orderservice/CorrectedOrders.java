@@ -88,7 +88,7 @@ public class CorrectedOrders {
   }
 
   /** Looks the ids up in one query, as of the latest refresh. Skips nulls. */
-  public Listing lookUp(Stream<@Nullable UUID> ids) {
+  public Listing lookUp(Stream<? extends @Nullable UUID> ids) {
     return new Listing(table.find(ids.filter(Objects::nonNull).toArray(UUID[]::new)), recent);
   }
 
@@ -103,9 +103,18 @@ public class CorrectedOrders {
    *
    * @throws OrderLookupFailed if the list may lack entries
    */
-  public Listing lookUpCurrent(Stream<@Nullable UUID> ids) {
+  public Listing lookUpCurrent(Stream<UUID> ids) {
     requireCurrent();
     return forSending(() -> lookUp(ids));
+  }
+
+  /** Whether the current list has none of these ids. False if the list may lack entries. */
+  public boolean isCertainlyUnlisted(List<UUID> ids) {
+    try {
+      return !lookUpCurrent(ids.stream()).isListed(ids.toArray(UUID[]::new));
+    } catch (OrderLookupFailed _) { // the email's next attempt reports the cause
+      return false;
+    }
   }
 
   /**

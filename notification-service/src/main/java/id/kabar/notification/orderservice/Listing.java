@@ -2,8 +2,10 @@ package id.kabar.notification.orderservice;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.StoredEvent;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -26,6 +28,18 @@ public final class Listing {
   /** The id under which an order's number is listed, or the id of an order without a number. */
   public static UUID keyOf(String numberOrId) {
     return UUID.nameUUIDFromBytes(("order:" + numberOrId).getBytes(UTF_8));
+  }
+
+  /** The ids under which a correction or an erasure that concerns this email may be listed. */
+  public static List<UUID> idsOf(ParsedEvent event) {
+    return Stream.of(
+            event.envelope().orderId(),
+            event.envelope().eventId(),
+            event.original(),
+            event.fields().uuid("emailId"),
+            keyOf(event.order()))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** The id under which a requested email is listed if it was erased without its order. */

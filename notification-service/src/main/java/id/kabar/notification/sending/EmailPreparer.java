@@ -5,6 +5,7 @@ import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.orderservice.Listing;
 import id.kabar.notification.orderservice.attachment.Download;
 import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.orderservice.attachment.RequestAttachments;
@@ -148,6 +149,10 @@ class EmailPreparer {
             .filter(next -> next.compareTo(email.form()) > 0)
             .orElse(null);
     return new Ready(
-        content, event.visibility(), nextSender, composer.hasOwnSender(event, content));
+        content,
+        event.visibility(),
+        nextSender,
+        composer.hasOwnSender(event, content),
+        Listing.idsOf(event));
   }
 }

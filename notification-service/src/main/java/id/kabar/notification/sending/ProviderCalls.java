@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.RefusalMark;
+import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.FailureReport;
@@ -48,6 +49,7 @@ class ProviderCalls {
   private final RateLimit rateLimit;
   private final Outcomes outcomes;
   private final FailedCalls failedCalls;
+  private final CorrectedOrders corrected;
   private final Retry retry;
   private final Duration claimLifetime;
   private volatile boolean enabled;
@@ -58,6 +60,7 @@ class ProviderCalls {
       RateLimit rateLimit,
       Outcomes outcomes,
       FailedCalls failedCalls,
+      CorrectedOrders corrected,
       RetryRegistry retries,
       EmailProviders providers) {
     this.routes = routes;
@@ -65,6 +68,7 @@ class ProviderCalls {
     this.rateLimit = rateLimit;
     this.outcomes = outcomes;
     this.failedCalls = failedCalls;
+    this.corrected = corrected;
     this.retry = retries.retry("email");
     this.claimLifetime = providers.claimLifetime();
   }
@@ -184,6 +188,9 @@ class ProviderCalls {
     }
 
     private void prepareRetry(Failure previous) {
+      if (!corrected.isCertainlyUnlisted(ready.listIds())) {
+        throw new CallFailed(previous, false); // the next attempt reads the address again
+      }
       if (route.equals(routes.primary())) {
         try {
           rateLimit.reserve(1); // later calls wait instead of this one, whose claim is running out

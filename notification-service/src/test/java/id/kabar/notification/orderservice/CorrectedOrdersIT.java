@@ -135,6 +135,7 @@ class CorrectedOrdersIT {
     assertThatThrownBy(running::requireCurrent)
         .isInstanceOfSatisfying(OrderLookupFailed.class, e -> assertThat(e.isPermanent()).isFalse())
         .hasMessageContainingAll("emails wait", "HTTP " + status);
+    assertThat(running.isCertainlyUnlisted(List.of(UUID.randomUUID()))).isFalse();
     assertThat(startInstance().refreshIfStale()).as("after a restart").isFalse();
     ORDER_SERVICE.removeStub(outage);
     running.refresh();

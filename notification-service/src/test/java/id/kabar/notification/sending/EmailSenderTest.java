@@ -26,6 +26,7 @@ import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
 import id.kabar.notification.inbox.UnknownAttempts;
+import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.attachment.Download;
 import id.kabar.notification.orderservice.attachment.Downloads;
@@ -76,7 +77,8 @@ class EmailSenderTest {
       new MayBeSentWriter(marks, writer, new SendLoopHealth());
 
   private final EmailComposer composer = mock();
-  private final Drafts drafts = new Drafts(composer, mock());
+  private final CorrectedOrders corrected = mock();
+  private final Drafts drafts = new Drafts(composer, corrected);
   private final Downloads downloads = mock();
   private final EmailProviders providers = mock();
   private final GivenRoutes given = new GivenRoutes();
@@ -106,6 +108,7 @@ class EmailSenderTest {
     when(marks.mark(any(), any(), any()))
         .thenAnswer(call -> Set.copyOf(call.<List<?>>getArgument(0)));
     when(providers.claimLifetime()).thenReturn(Duration.ofHours(1));
+    when(corrected.isCertainlyUnlisted(any())).thenReturn(true);
   }
 
   @Test
@@ -557,6 +560,7 @@ class EmailSenderTest {
             mock(),
             outcomes,
             mock(),
+            corrected,
             RetryRegistry.of(retry.build()),
             providers);
     providerCalls.setEnabled(true);

@@ -1,7 +1,5 @@
 package id.kabar.notification.content.compose;
 
-import static java.util.Objects.requireNonNullElse;
-
 import id.kabar.notification.content.EmailKind;
 import id.kabar.notification.content.EventData;
 import id.kabar.notification.content.brands.Templates;
@@ -136,15 +134,7 @@ public class EmailComposer {
   private Optional<Outgoing> compose(
       ParsedEvent event, SenderForm form, boolean mayBeLarge, boolean toSend) {
     Envelope envelope = event.envelope();
-    UUID emailId = event.fields().uuid("emailId");
-    Listing listing =
-        corrected.lookUpCurrent(
-            Stream.of(
-                envelope.orderId(),
-                envelope.eventId(),
-                event.original(),
-                emailId,
-                Listing.keyOf(orderOf(event))));
+    Listing listing = corrected.lookUpCurrent(Listing.idsOf(event).stream());
     if (listing.isErased(envelope.orderId(), envelope.eventId())) {
       return Optional.empty();
     }
@@ -231,7 +221,7 @@ public class EmailComposer {
           : orders.secretFields(event.original());
     }
     UUID orderId = event.envelope().orderId();
-    String order = orderOf(event);
+    String order = event.order();
     boolean aboutCustomer = !data.has(DerivedEvents.OTHER_RECIPIENT);
     // The key also covers a failed correction, and an order that was lost and reported again.
     boolean check =
@@ -249,10 +239,5 @@ public class EmailComposer {
       changed.set("customerEmail", fields.get().path("customerEmail"));
     }
     return changed;
-  }
-
-  private static String orderOf(ParsedEvent event) {
-    return requireNonNullElse(
-        event.fields().text("orderNumber"), event.envelope().orderId().toString());
   }
 }
