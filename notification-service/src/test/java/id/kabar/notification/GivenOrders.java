@@ -174,7 +174,15 @@ public final class GivenOrders {
   }
 
   public void forbidsPostsTo(String path) {
-    server.stubFor(post(path).willReturn(okJson("{}").withStatus(403)));
+    answersPostsTo(path, 403);
+  }
+
+  /** Until the result is closed. */
+  public Closeable answersPostsTo(String pathPattern, int status) {
+    var stub =
+        server.stubFor(
+            post(urlPathMatching(pathPattern)).willReturn(okJson("{}").withStatus(status)));
+    return () -> server.removeStub(stub);
   }
 
   /** Lets reconciliation succeed, until the result is closed. */

@@ -227,10 +227,7 @@ public class OrderService {
     } catch (OrderServiceException e) {
       throw switch (e.status()) {
         case 400 -> new InputRejected(Reason.INVALID_NEW_ADDRESS);
-        case 403 ->
-            new OrderLookupFailed(
-                "order-service returned HTTP 403; to correct addresses, grant notification-service's API key or token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
-                false);
+        case 403 -> lacksScopeTo("correct addresses");
         case 409 -> new InputRejected(Reason.CUSTOMER_ERASED);
         default -> lookupFailed(e);
       };
@@ -239,8 +236,7 @@ public class OrderService {
 
   /**
    * Records where a requested email is sent again, so that search and erasure find it by that
-   * address. The email is also sent if order-service has lost it, or the credential lacks the
-   * scope.
+   * address. The email is also sent if order-service has lost it.
    */
   public void addRecipient(UUID email, String address) {
     try {
@@ -253,13 +249,22 @@ public class OrderService {
                 "customer-data-expired".equals(e.problem())
                     ? Reason.RECIPIENT_EXPIRED
                     : Reason.RECIPIENT_ERASED);
-        case 403, 404 ->
+        case 403 -> throw lacksScopeTo("record a resend's address for search and erasure");
+        case 404 ->
             log.warn(
-                "Search and erasure will not find email {} by the address of its resend: order-service has no such email, or this service lacks the scope orders:correct",
+                "Search and erasure will not find email {} by the address of its resend: order-service has no such email",
                 email);
         default -> throw lookupFailed(e);
       }
     }
+  }
+
+  private static OrderLookupFailed lacksScopeTo(String purpose) {
+    return new OrderLookupFailed(
+        "order-service returned HTTP 403; to "
+            + purpose
+            + ", grant notification-service's API key or token the scope orders:correct, and add it to notification.orders.oauth2.scopes",
+        false);
   }
 
   /** Returns the order with the shop's own number, if there is one. */

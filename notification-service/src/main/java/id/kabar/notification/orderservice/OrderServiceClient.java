@@ -166,10 +166,14 @@ public class OrderServiceClient {
     request(response -> response.toEntity(JsonNode.class), body, timeout, uriTemplate, variables);
   }
 
-  /** Whether a GET request gets HTTP 403. Its result does not change {@link #failure}. */
-  boolean isForbidden(Duration timeout, String path) {
+  /**
+   * Whether a request gets HTTP 403. Its result does not change {@link #failure}.
+   *
+   * @param body of a POST request; null for GET
+   */
+  boolean isForbidden(@Nullable Object body, Duration timeout, String path) {
     try {
-      request(response -> response.toEntity(JsonNode.class), null, timeout, path);
+      request(response -> response.toEntity(JsonNode.class), body, timeout, path);
       return false;
     } catch (OrderServiceException e) {
       return e.status() == 403;

@@ -4,6 +4,7 @@ import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +20,9 @@ class OrderServiceDiagnostic implements Diagnostic {
   private static final Logger log = LoggerFactory.getLogger(OrderServiceDiagnostic.class);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** order-service checks a request's scope before it finds that the email does not exist. */
+  private static final String NO_EMAIL = "/emails/" + new UUID(0, 0);
 
   private static final String SECRET_WAITS = "select exists (select from inbox where confidential)";
 
@@ -57,7 +61,13 @@ class OrderServiceDiagnostic implements Diagnostic {
   private Finding readOrders() {
     try {
       orders.list(JsonNode.class, TIMEOUT, "/orders?limit=1");
-      return orders.isForbidden(TIMEOUT, "/emails/" + new UUID(0, 0) + "/secret")
+      if (orders.isForbidden(
+          Map.of("to", "doctor@example.com"), TIMEOUT, NO_EMAIL + "/recipients")) {
+        return Finding.error(
+            "This service lacks the scope orders:correct, so it cannot correct an address, resend a requested email to another address, or record outcomes.",
+            grant("orders:correct"));
+      }
+      return orders.isForbidden(null, TIMEOUT, NO_EMAIL + "/secret")
           ? withoutSecrets()
           : Finding.ok("order-service accepts this service's requests.");
     } catch (OrderServiceException e) {
@@ -69,13 +79,18 @@ class OrderServiceDiagnostic implements Diagnostic {
 
   /** No problem for a shop that sends none. */
   private Finding withoutSecrets() {
-    String fix =
-        "Grant this service's API key or OAuth client the scope emails:secrets; for a client, also add it to notification.orders.oauth2.scopes.";
+    String fix = grant("emails:secrets");
     return jdbc.sql(SECRET_WAITS).query(Boolean.class).single()
         ? Finding.error(
             "Secret emails or private messages are waiting: this service may not read them.", fix)
         : Finding.ok(
             "order-service accepts this service's requests, except for secret emails and private messages. Before you send any: "
                 + fix);
+  }
+
+  private static String grant(String scope) {
+    return "Grant this service's API key or OAuth client the scope "
+        + scope
+        + "; for a client, also add it to notification.orders.oauth2.scopes.";
   }
 }

@@ -204,10 +204,10 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void orderServiceLearnsTheCorrectedAddressOfAStandaloneEmail(boolean forbidden) {
+  void orderServiceLearnsTheCorrectedAddressOfAStandaloneEmail(boolean lost) {
     GivenRequestedEmail stock = sent(standalone(key));
-    if (forbidden) {
-      ORDERS.forbidsPostsTo("/emails/" + stock.id + "/recipients");
+    if (lost) {
+      ORDERS.answersPostsTo("/emails/" + stock.id + "/recipients", 404);
     }
 
     operator()
@@ -217,6 +217,24 @@ class RequestedEmailHistoryIT extends ServiceWithWebhooks {
 
     assertThat(ORDERS.postsTo("/emails/" + stock.id + "/recipients"))
         .containsExactly("{\"to\":\"right@example.com\"}");
+    awaitSent(resendId);
+  }
+
+  @Test
+  void resendIsRejectedIfNoErasureCouldFindItsAddress(
+      @Autowired @Qualifier("orderServiceDiagnostic") Diagnostic doctor) throws IOException {
+    GivenRequestedEmail stock = sent(standalone(key));
+    String again = "/orders/" + stock.id + "/emails/" + stock.eventId + "/send-again";
+    String request = "{\"key\":\"%s\",\"to\":\"right@example.com\"}".formatted(resendId);
+
+    try (var _ = ORDERS.answersPostsTo("/emails/.*/recipients", 403)) {
+      assertThat(post(again, request).expect(503).text()).contains("orders:correct");
+      assertThat(get("/orders/" + stock.id).get("emails")).hasSize(1);
+      assertThat(doctor.run().toString()).contains("ERROR", "orders:correct");
+    }
+
+    assertThat(doctor.run().toString()).doesNotContain("ERROR");
+    post(again, request).expect(200);
     awaitSent(resendId);
   }
 
