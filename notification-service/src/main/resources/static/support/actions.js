@@ -59,7 +59,7 @@ async function postWithAddress(path, body) {
  */
 function effectOfSendingAgain(order, email) {
   if (email.mayHaveArrived) return 'This email may have arrived. Check with the recipient or the provider first.';
-  if (email.beforeCorrection) return `The address was corrected after this email. Kabar sends it to ${order.customer}, even if it has already reached the customer.`;
+  if (email.beforeCorrection || email.duringCorrection) return `The address was corrected ${email.beforeCorrection ? 'after this email' : 'while this email was being sent'}. Kabar sends it to ${order.customer}, even if it has already reached the customer.`;
   if (['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation)) return 'This email was already sent. The recipient gets it once more.';
   return `Kabar sends this email again${email.private ? ', to the same address' : ''}.`;
 }
@@ -80,7 +80,10 @@ export function sendAgain(order, email, address = 'optional', action = 'Send aga
     warning: mayHaveArrived ? 'I accept that the recipient may get it twice' : undefined,
     run: async ({ reason, to }) => {
       const after = await postWithAddress(`${pathOf(order, email)}/send-again`, { key, reason, to, toCustomer, acceptDuplicate: mayHaveArrived });
-      return to ?? after.emails.find(each => each.id === key)?.resentTo ?? (email.resentTo || email.otherRecipient || order.customer || 'its recipient');
+      const resend = after.emails.find(each => each.id === key);
+      const overtaken = corrections(after) > corrections(order) && !(resend ?? email).redirected && !email.otherRecipient && !email.copyOf;
+      if (overtaken) return `${after.customer}, because the address has just been corrected`;
+      return to ?? resend?.resentTo ?? (email.resentTo || email.otherRecipient || order.customer || 'its recipient');
     },
     done: recipient => announce(`The email will be sent again to ${recipient}.`),
   });
@@ -104,6 +107,9 @@ export function correctAddress(order, email) {
         : 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one, unless a copy may have arrived. All later emails go there too.',
     run: async ({ reason, to }) => {
       const after = await postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });
+      if (after.addressReplaced) {
+        return `The address was corrected to ${to}, but has been replaced since. The order now has ${after.customer}, so check which address is right.`;
+      }
       if (corrections(after) === corrections(order) && (after.resent === 0 || after.emails.length === order.emails.length)) {
         if (order.steps.some(step => step.step === 'REPORT_REJECTED')) return 'The address is confirmed. The shop or an operator must now repeat the rejected request.';
         throw new Error('The order already has this address, so nothing was sent. Check it with the customer. If it is right, ask an operator to send the email again.');

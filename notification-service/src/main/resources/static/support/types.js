@@ -19,6 +19,7 @@
  * @property {{email: string | null, why: string}[]} waits
  * @property {string | null} note
  * @property {number} [resent]
+ * @property {boolean} [addressReplaced]
  */
 
 /**
@@ -37,6 +38,7 @@
  * @property {boolean} needsAttention
  * @property {boolean} handled
  * @property {boolean} beforeCorrection
+ * @property {boolean} duringCorrection
  * @property {boolean} mayHaveArrived
  * @property {string} summary
  * @property {string | null} until
@@ -80,6 +82,7 @@
  * @property {boolean} needsAttention
  * @property {boolean} handled
  * @property {boolean} beforeCorrection
+ * @property {boolean} duringCorrection
  */
 
 /** @typedef {{id: number, canBeHandled: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */

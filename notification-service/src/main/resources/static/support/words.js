@@ -12,14 +12,15 @@ const MINOR_UNITS = {
   0: 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF', 3: 'BHD IQD JOD KWD LYD OMR TND', 4: 'CLF UYW',
 };
 
-/** @typedef {Pick<Email, 'label' | 'situation' | 'needsAttention'> & {handled?: boolean, beforeCorrection?: boolean}} Status */
+/** @typedef {Pick<Email, 'label' | 'situation' | 'needsAttention'> & {handled?: boolean, beforeCorrection?: boolean, duringCorrection?: boolean}} Status */
 
 /** @param {Status} email */
-export const toneOf = ({ situation, needsAttention, beforeCorrection }) =>
-    beforeCorrection && !needsAttention ? 'plain' : TONES[situation] ?? (needsAttention ? 'bad' : 'plain');
+export const toneOf = ({ situation, needsAttention, beforeCorrection, duringCorrection }) =>
+    (beforeCorrection || duringCorrection) && !needsAttention ? 'plain' : TONES[situation] ?? (needsAttention ? 'bad' : 'plain');
 
 /** @param {Status} email */
-function labelOf({ label, situation, needsAttention, handled, beforeCorrection }) {
+function labelOf({ label, situation, needsAttention, handled, beforeCorrection, duringCorrection }) {
+  if (duringCorrection) return 'Sent to the old or the new address';
   if (!beforeCorrection) return handled ? 'Handled' : label;
   return `${['OUTCOME_UNKNOWN', 'COMPLAINED'].includes(situation) ? label : needsAttention ? 'Failed' : 'Sent'} before the address was corrected`;
 }

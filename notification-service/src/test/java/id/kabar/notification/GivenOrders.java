@@ -302,8 +302,18 @@ public final class GivenOrders {
         .map(event -> (ObjectNode) event.get("data"))
         .filter(data -> !data.has("otherRecipient"))
         .forEach(data -> data.put("customerEmail", address));
+    answers(order + "", orderJson(order, address, PAID_AT));
     answers(order + "/customer", "{\"customerEmail\":\"%s\"}".formatted(address));
     serveEvents(order);
+  }
+
+  /** The list of the order's events keeps its address, but the complete events have this one. */
+  public void changesAfterListing(UUID order, String address) {
+    ArrayNode complete = events.get(order).deepCopy();
+    complete.forEach(event -> ((ObjectNode) event.get("data")).put("customerEmail", address));
+    server.stubFor(
+        get(urlMatching("/orders/" + order + "/events\\?sequence=.*"))
+            .willReturn(okJson("{\"events\":" + complete + "}")));
   }
 
   /** Shows a paid order as order-service does after its customer was erased. */

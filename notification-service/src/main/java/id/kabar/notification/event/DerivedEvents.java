@@ -1,6 +1,5 @@
 package id.kabar.notification.event;
 
-import id.kabar.support.addresses.StoredAddress;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -45,8 +44,8 @@ public final class DerivedEvents {
   /**
    * Returns the same email under a new id.
    *
-   * @param to a different recipient, or null for the original one; with a different recipient, the
-   *     original must be complete, because no personal fields are fetched later
+   * @param to a one-off recipient, which no correction of the order changes; null for the event's
+   *     own. With one, the original must be complete, because no personal fields are fetched later
    */
   public static Envelope resend(
       Envelope original, UUID newEventId, @Nullable String to, Instant now) {
@@ -58,9 +57,7 @@ public final class DerivedEvents {
       event.put(Lineage.RESEND_OF, original.eventId().toString());
     }
     if (to != null) {
-      if (!event.hasNonNull(OTHER_RECIPIENT)
-          && !StoredAddress.fold(to)
-              .equals(StoredAddress.fold(event.path("customerEmail").asString("")))) {
+      if (!event.hasNonNull(OTHER_RECIPIENT)) {
         event.put(OTHER_RECIPIENT, true).put(REDIRECTED, true);
       }
       event.put(event.has(Lineage.COPY_OF) ? COPY_TO : "customerEmail", to);

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param state WAITING, PUBLISHED or DISCARDED
  * @param waitsFor why it is not published yet
  * @param until when publishing is retried
- * @param data the event with its recipient; only {@link OrderService#payloadOf} has its items and
+ * @param data the event with its recipient; only {@link OrderService#complete} has its items and
  *     data
  */
 @JsonIgnoreProperties(ignoreUnknown = true)

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import id.kabar.notification.event.Addresses;
-import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.InputRejected.Reason;
@@ -135,7 +134,7 @@ public class OrderService {
   }
 
   /**
-   * Returns the events of an order or of a standalone email, oldest first; see {@link #payloadOf}.
+   * Returns the events of an order or of a standalone email, oldest first; see {@link #complete}.
    */
   public List<OrderEvent> events(UUID aggregate) {
     return activity(aggregate).events();
@@ -147,16 +146,15 @@ public class OrderService {
   }
 
   /** Returns a listed event with its items and data, which the list of an order omits. */
-  public byte[] payloadOf(OrderEvent listed) {
+  public OrderEvent complete(OrderEvent listed) {
     UUID order = listed.stored().uuid("orderId");
     if (order == null) {
-      return EventJson.write(listed.data());
+      return listed;
     }
     String path = "/orders/{order}/events?sequence=" + listed.stored().sequence();
     return get(OrderActivity.class, RESEND_TIMEOUT, path, order).events().stream()
         .filter(each -> Objects.equals(each.eventId(), listed.eventId()))
         .findFirst()
-        .map(each -> EventJson.write(each.data()))
         .orElseThrow(OrderService::lost);
   }
 

@@ -306,6 +306,25 @@ public record EmailFacts(
     return corrections.stream().anyMatch(attempted::isBefore);
   }
 
+  /**
+   * Whether it was sent, and the order's address was corrected after its first claim. The ledger
+   * does not show whether the accepted call began before that correction.
+   */
+  public boolean wasSentDuringCorrection() {
+    return event != null && event.isForCustomer() && wasSentDuringAnyOf(corrections());
+  }
+
+  /** The same for a list; see {@link #endedBeforeAnyOf}. */
+  boolean wasSentDuringAnyOf(List<Instant> corrections) {
+    Instant claimed = stored == null ? null : stored.firstClaimedAt();
+    Instant sent = stored == null ? null : stored.sentAt();
+    return claimed != null
+        && sent != null
+        && followsItsEvent()
+        && (situation() == Situation.SENT || situation() == Situation.DELIVERED)
+        && corrections.stream().anyMatch(at -> at.isAfter(claimed) && !at.isAfter(sent));
+  }
+
   public boolean wasCorrectedAfter(Instant time) {
     return wasCorrectedBetween(time, Instant.MAX);
   }

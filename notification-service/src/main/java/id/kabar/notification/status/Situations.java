@@ -2,13 +2,13 @@ package id.kabar.notification.status;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
-import static java.util.stream.Collectors.toSet;
 
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.OrderActivity;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +23,9 @@ public class Situations {
   /** The fields of the same name in an email's history. */
   public record Current(
       EmailState state, Situation situation, NextActor nextActor, boolean handled) {}
+
+  /** The emails that ended before a correction, and those that were being sent during one. */
+  public record Overtaken(Set<UUID> before, Set<UUID> during) {}
 
   private final HistoryQueries queries;
   private final EmailStatuses statuses;
@@ -47,15 +50,23 @@ public class Situations {
                 (first, _) -> first));
   }
 
-  /** Returns the emails that {@linkplain EmailFacts#endedBeforeAnyOf ended before} a correction. */
-  public Set<UUID> endedBefore(Map<UUID, List<Instant>> correctionsOfEmail) {
+  /** Takes the times at which the address of each email was corrected. */
+  public Overtaken overtakenBy(Map<UUID, List<Instant>> correctionsOfEmail) {
+    var overtaken = new Overtaken(new HashSet<>(), new HashSet<>());
     if (correctionsOfEmail.values().stream().allMatch(List::isEmpty)) {
-      return Set.of();
+      return overtaken;
     }
-    return facts(correctionsOfEmail.keySet()).stream()
-        .filter(it -> it.endedBeforeAnyOf(correctionsOfEmail.getOrDefault(it.id(), List.of())))
-        .map(it -> requireNonNull(it.id()))
-        .collect(toSet());
+    for (EmailFacts email : facts(correctionsOfEmail.keySet())) {
+      UUID id = requireNonNull(email.id());
+      List<Instant> corrections = correctionsOfEmail.getOrDefault(id, List.of());
+      if (email.endedBeforeAnyOf(corrections)) {
+        overtaken.before().add(id);
+      }
+      if (email.wasSentDuringAnyOf(corrections)) {
+        overtaken.during().add(id);
+      }
+    }
+    return overtaken;
   }
 
   /** The stored ones of these emails, without their events. */

@@ -42,6 +42,7 @@ public record StoredEmail(
     @Nullable Instant dueAt,
     boolean sending,
     boolean blocked,
+    @Nullable Instant firstClaimedAt,
     @Nullable Instant sentAt,
     @Nullable String provider,
     @Nullable String messageId,

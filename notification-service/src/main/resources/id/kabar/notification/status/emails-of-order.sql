@@ -12,7 +12,7 @@ select event_id, coalesce(i.type, p.type, o.type, :receipt) as type, coalesce(i.
            exists (select from inbox e
                    where e.order_id = i.order_id and e.copy_of is null and coalesce(e.sequence, 1) < i.sequence)
            or (i.follows is not null and p.state is null and i.due_at > i.since)) as blocked,
-       p.sent_at, p.provider, p.provider_message_id as message_id, p.closed_at as erased_at,
+       p.created_at as first_claimed_at, p.sent_at, p.provider, p.provider_message_id as message_id, p.closed_at as erased_at,
        r.at as resent_at, r.original_id, r.operator, r.reason, r.recipient, r.redirected,
        is_resent(event_id) as superseded,
        case when d.state = 'DISCARDED' then d.expired_at end as expired_at,

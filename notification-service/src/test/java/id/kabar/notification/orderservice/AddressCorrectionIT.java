@@ -10,10 +10,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A corrected address replaces the one that an unsent email's event has. */
@@ -133,6 +138,130 @@ class AddressCorrectionIT extends RunningService {
         .singleElement()
         .asString()
         .contains("books@example.com", "operator", "requested");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", 'to': '" + OrderPaidRecords.ADDRESS + "'", ", 'toCustomer': true"})
+  void resendFollowsACorrectionThatOvertakesIt(String recipient) {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    ORDERS.changesAfterListing(order, RIGHT);
+    UUID key = UUID.randomUUID();
+
+    post(
+            "/orders/" + order + "/emails/" + event + "/send-again",
+            "{'key': '%s'%s}".formatted(key, recipient).replace('\'', '"'))
+        .expect(200);
+
+    awaitSent(key);
+    assertThat(recipientOf(key)).isEqualTo(RIGHT);
+    assertThat(get("/orders/" + order).at("/emails/1/resentTo").asString())
+        .isEqualTo("s***@right.example");
+  }
+
+  @Test
+  void resendThatAnErasureOvertakesIsRejected() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    ORDERS.changesAfterListing(order, OrderService.ERASED);
+
+    assertThat(
+            List.of("{\"reason\":\"lost\"}", "{\"reason\":\"lost\",\"to\":\"books@example.com\"}"))
+        .map(body -> post("/orders/" + order + "/emails", body).expect(409).text())
+        .allSatisfy(problem -> assertThat(problem).contains("customer-erased"));
+    assertThat(get("/orders/" + order).get("emails")).hasSize(1);
+  }
+
+  @Test
+  void resendAfterACorrectionThatWasReplacedGoesToTheNewerAddress() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    ORDERS.showsCorrection(order, RIGHT); // the colleague's, right after that of the request
+    UUID key = UUID.randomUUID();
+
+    JsonNode history =
+        operator()
+            .post(
+                "/orders/" + order + "/emails",
+                Map.of("to", "a@b.example", "correctAddress", true, "reason", "typo", "key", key));
+
+    awaitSent(key);
+    assertThat(recipientOf(key)).isEqualTo(RIGHT);
+    assertThat(history.at("/emails/1/redirected").asBoolean()).isFalse();
+    assertThat(history.path("addressReplaced").asBoolean(false)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Siti@Right.example, false", "sity@right.example, true"})
+  void correctionSaysWhetherItsAddressHasBeenReplaced(String submitted, boolean replaced) {
+    UUID order = ORDERS.paid();
+    ORDERS.showsCorrection(order, RIGHT);
+
+    assertThat(List.of(true, false))
+        .map(send -> Map.of("to", submitted, "reason", "typo", "sendFailed", send))
+        .map(body -> operator().post("/orders/" + order + "/corrections", body))
+        .map(history -> history.path("addressReplaced").toString())
+        .containsOnly(String.valueOf(replaced));
+  }
+
+  @Test
+  void callIsNotRepeatedAtAnAddressThatWasCorrectedDuringTheAttempt() {
+    failFirstCallAfter(order -> ORDERS.corrected(order, RIGHT));
+
+    awaitSent(event);
+    assertThat(PROVIDER.callsFor(event)).isEqualTo(2);
+    assertThat(recipientOf(event)).isEqualTo(RIGHT);
+  }
+
+  @Test
+  void callIsNotRepeatedForACustomerWhoWasErasedDuringTheAttempt() {
+    failFirstCallAfter(order -> ORDERS.erased(order, event));
+
+    eventually()
+        .until(
+            () ->
+                !one(Boolean.class, "select exists (select from inbox where event_id = ?)", event));
+    assertThat(PROVIDER.callsFor(event)).isOne();
+  }
+
+  private void failFirstCallAfter(Consumer<UUID> change) {
+    PROVIDER.answersOnceFor(event, 503);
+    PROVIDER.holdResponses();
+    UUID order = paidOrder(event);
+    eventually().until(() -> PROVIDER.callsFor(event) == 1);
+    change.accept(order);
+    eventually().until(() -> corrected.refreshIfStale() && isListed(corrected, order));
+    PROVIDER.releaseResponses();
+  }
+
+  @Test
+  void emailThatWasInFlightDuringACorrectionMayHaveGoneToEitherAddress() {
+    PROVIDER.holdResponses();
+    UUID order = paidOrder(event);
+    eventually().until(() -> PROVIDER.callsFor(event) == 1);
+    ORDERS.showsCorrection(order, RIGHT);
+    ORDERS.directory().corrected(order, RIGHT, Instant.now());
+    PROVIDER.releaseResponses();
+    awaitSent(event);
+
+    JsonNode history = get("/orders/" + order);
+    JsonNode listed =
+        get("/emails")
+            .get("emails")
+            .valueStream()
+            .filter(row -> row.get("id").asString().equals(event.toString()))
+            .findAny()
+            .orElseThrow();
+
+    assertThat(List.of(history.get("verdict"), history.at("/emails/0/summary")))
+        .allSatisfy(
+            text -> assertThat(text.asString()).contains("may have gone to either address"));
+    assertThat(List.of(history.at("/emails/0"), listed))
+        .allSatisfy(
+            email -> {
+              assertThat(email.get("duringCorrection").asBoolean()).isTrue();
+              assertThat(email.get("beforeCorrection").asBoolean()).isFalse();
+            });
   }
 
   @Test

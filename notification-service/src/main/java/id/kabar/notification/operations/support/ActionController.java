@@ -58,18 +58,19 @@ class ActionController {
             TypedAddress.optional(request.to()),
             operator.getName(),
             Problems.reason(request.reason()));
-    Runnable send = () -> redeliveries.resend(subject.selected(request.email()), resend);
-    if (Boolean.TRUE.equals(request.correctAddress())) {
-      corrections.correct(
-          subject,
-          request.email(),
-          new AddressCorrections.Request(request.to(), request.reason(), false),
-          operator.getName());
-      AddressCorrections.thenSend(send);
-    } else {
-      send.run();
+    UUID email = subject.selected(request.email());
+    if (!Boolean.TRUE.equals(request.correctAddress())) {
+      redeliveries.resend(email, resend);
+      return histories.afterAction(order, operator);
     }
-    return histories.afterAction(order, operator);
+    AddressCorrections.Made correction =
+        corrections.correct(
+            subject,
+            request.email(),
+            new AddressCorrections.Request(request.to(), request.reason(), false),
+            operator.getName());
+    AddressCorrections.thenSend(() -> redeliveries.resendAfterCorrection(email, resend));
+    return histories.afterCorrection(order, correction, operator);
   }
 
   @Operation(
@@ -123,8 +124,8 @@ class ActionController {
       @PathVariable UUID order,
       @RequestBody AddressCorrections.Request request,
       Principal operator) {
-    Long resent =
+    AddressCorrections.Made correction =
         corrections.correct(HistorySubject.of(order, orders), null, request, operator.getName());
-    return histories.afterCorrection(order, resent, operator);
+    return histories.afterCorrection(order, correction, operator);
   }
 }

@@ -3,6 +3,7 @@ package id.kabar.notification.operations.support;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderEvent;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -11,6 +12,7 @@ import id.kabar.notification.recovery.redelivery.RedeliveryRequest;
 import id.kabar.notification.recovery.redelivery.Replacements;
 import id.kabar.notification.status.HistoryQueries;
 import id.kabar.notification.web.Problems;
+import id.kabar.support.addresses.StoredAddress;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +41,25 @@ class AddressCorrections {
    */
   record Request(@Nullable String to, @Nullable String reason, @Nullable Boolean sendFailed) {}
 
+  /**
+   * A correction that order-service has accepted.
+   *
+   * @param resent the result of {@link Replacements#afterCorrection}; null without {@code
+   *     sendFailed}
+   */
+  record Made(StoredAddress address, @Nullable Long resent) {
+
+    /** Null if the order could not be read. */
+    @Nullable Boolean isReplacedIn(@Nullable Order order) {
+      return order == null ? null : !order.customerEmail().matches(address.exactPattern());
+    }
+
+    /** The resends follow the correction that has replaced this one. */
+    @Nullable Long resentIn(@Nullable Order order) {
+      return resent != null && Boolean.TRUE.equals(isReplacedIn(order)) ? Long.valueOf(0) : resent;
+    }
+  }
+
   private final OrderService orders;
   private final CorrectedOrders corrected;
   private final HistoryQueries queries;
@@ -59,10 +80,8 @@ class AddressCorrections {
    * Corrects the address of the subject's order.
    *
    * @param email the email whose address the operator found to be wrong, if the request names one
-   * @return the result of {@link Replacements#afterCorrection}; null without {@code sendFailed}
    */
-  @Nullable Long correct(
-      HistorySubject subject, @Nullable UUID email, Request request, String operator) {
+  Made correct(HistorySubject subject, @Nullable UUID email, Request request, String operator) {
     requireCustomersAddress(subject, subject.selected(email));
     UUID order = subject.aggregateId();
     boolean sendFailed = Boolean.TRUE.equals(request.sendFailed());
@@ -76,16 +95,13 @@ class AddressCorrections {
     corrected.add(List.of(order));
     corrected.refresh(); // reads its digest, in case order-service loses the correction
     log.info("Operator {} corrected the address of order {}", operator, order);
+    StoredAddress address = TypedAddress.spellings(typed);
     if (!sendFailed) {
-      return null;
+      return new Made(address, null);
     }
     var resent = new AtomicLong();
-    thenSend(
-        () ->
-            resent.set(
-                replacements.afterCorrection(
-                    order, TypedAddress.spellings(typed), operator, reason)));
-    return resent.get();
+    thenSend(() -> resent.set(replacements.afterCorrection(order, address, operator, reason)));
+    return new Made(address, resent.get());
   }
 
   /**

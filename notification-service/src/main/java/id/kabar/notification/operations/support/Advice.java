@@ -36,6 +36,9 @@ record Advice(String summary, List<EmailAction> actions) {
     if (situation == Situation.ERASED || (situation == Situation.DISCARDED && email.isErased())) {
       return erased(email);
     }
+    if (email.wasSentDuringCorrection()) {
+      return "The address was corrected after Kabar had begun to send it, so it may have gone to either address.";
+    }
     if ((situation == Situation.SENT || situation == Situation.DELIVERED)
         && email.endedBeforeCorrection()) {
       return "It was sent before the address was corrected, so it went to the address that the order had then.";

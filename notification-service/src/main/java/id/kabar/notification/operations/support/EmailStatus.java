@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * @param label the situation in a few plain words
  * @param handled whether a person discarded it after the provider had rejected or bounced it
  * @param beforeCorrection whether its situation concerns an address that was corrected afterwards
+ * @param duringCorrection whether it was being sent during a correction, so that it may have gone
+ *     to either address
  * @param mayHaveArrived whether the provider may have accepted it, although none of its attempts is
  *     recorded as sent, or a bounce may concern only one of its two copies
  * @param summary one plain sentence
@@ -82,6 +84,7 @@ record EmailStatus(
     boolean needsAttention,
     boolean handled,
     boolean beforeCorrection,
+    boolean duringCorrection,
     boolean mayHaveArrived,
     String summary,
     @Nullable Instant until,
@@ -139,6 +142,7 @@ record EmailStatus(
         email.nextActor() == NextActor.PERSON,
         email.discardedRejection().isPresent(),
         email.endedBeforeCorrection(),
+        email.wasSentDuringCorrection(),
         email.risksDuplicate(),
         advice.summary(),
         now.until() == null || now.until().isBefore(email.readAt()) ? null : now.until(),

@@ -5,6 +5,7 @@ import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.operations.support.AddressCorrections.Made;
 import id.kabar.notification.operations.support.deadletters.DeadLetterSummaries;
 import id.kabar.notification.operations.support.list.Labels;
 import id.kabar.notification.orderservice.AttachmentSummary;
@@ -73,11 +74,11 @@ class Histories {
 
   /** A role that may act on an email may see its subject. */
   OrderHistory afterAction(UUID subjectId, Principal account) {
-    return afterCorrection(subjectId, null, account);
+    return find(subjectId, false, true, account).orElseThrow();
   }
 
-  OrderHistory afterCorrection(UUID subjectId, @Nullable Long resent, Principal account) {
-    return find(subjectId, false, true, account, resent).orElseThrow();
+  OrderHistory afterCorrection(UUID subjectId, Made correction, Principal account) {
+    return find(subjectId, false, true, account, correction).orElseThrow();
   }
 
   /**
@@ -92,7 +93,11 @@ class Histories {
   }
 
   private Optional<OrderHistory> find(
-      UUID subjectId, boolean full, boolean subjects, Principal account, @Nullable Long resent) {
+      UUID subjectId,
+      boolean full,
+      boolean subjects,
+      Principal account,
+      @Nullable Made correction) {
     boolean causes = TechnicalCauses.areShownTo(account);
     HistorySubject subject = null;
     OrderActivity activity = OrderActivity.NONE;
@@ -165,7 +170,8 @@ class Histories {
             steps,
             waits,
             note,
-            resent));
+            correction == null ? null : correction.resentIn(order),
+            correction == null ? null : correction.isReplacedIn(order)));
   }
 
   private static List<UUID> idsOfMessages(OrderActivity activity) {
@@ -225,6 +231,9 @@ class Histories {
             + Timeline.nameOf(email.kind())
             + " "
             + (email.key() == null || email.message() ? "" : "'" + email.key() + "' ");
+    if (email.duringCorrection()) {
+      return subject + "was being sent during a correction, so it may have gone to either address.";
+    }
     if (email.beforeCorrection() && email.situation().isSuccess()) {
       return subject + "was sent before the address was corrected.";
     }

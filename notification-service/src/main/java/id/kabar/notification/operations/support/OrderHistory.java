@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param note why the history may be incomplete
  * @param resent only after a correction with {@code sendFailed}: the number of resends to the
  *     submitted address since the order has had it, whichever request queued them
+ * @param addressReplaced only after a correction: whether another correction or an erasure has
+ *     already replaced the submitted address; absent if the order could not be read again
  */
 record OrderHistory(
     UUID orderId,
@@ -42,4 +44,5 @@ record OrderHistory(
     List<Step> steps,
     List<Wait> waits,
     @Nullable String note,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long resent) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long resent,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean addressReplaced) {}

@@ -7,6 +7,7 @@ import id.kabar.notification.content.RenderFailed;
 import id.kabar.notification.content.compose.EmailComposer;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.orderservice.AttachmentSummary;
@@ -71,7 +72,7 @@ class Previews {
     if (obstacle != null) {
       throw SupportProblems.of(obstacle);
     }
-    byte[] data = orders.payloadOf(event);
+    byte[] data = EventJson.write(orders.complete(event).data());
     UUID eventId = requireNonNullElse(event.eventId(), emailId);
     Email email = render(new Envelope(eventId, aggregate, event.type(), data));
     Stream<AttachmentSummary> fixed =

@@ -47,6 +47,18 @@ public class Redeliveries {
    * Sends one more email of the event that this email belongs to; without an email, the receipt.
    */
   public void resend(@Nullable UUID email, RedeliveryRequest request) {
+    resend(email, request.to(), request);
+  }
+
+  /**
+   * The same once {@code request.to()} has become the order's address. The email goes to the
+   * order's address even if another correction has replaced that one.
+   */
+  public void resendAfterCorrection(@Nullable UUID email, RedeliveryRequest request) {
+    resend(email, null, request);
+  }
+
+  private void resend(@Nullable UUID email, @Nullable String to, RedeliveryRequest request) {
     locked.withEvents(
         request.order(),
         email,
@@ -55,7 +67,7 @@ public class Redeliveries {
             carryOut(
                 email == null ? receipt(emails) : named(emails, email),
                 Intent.RESEND,
-                request.to(),
+                to,
                 request));
   }
 

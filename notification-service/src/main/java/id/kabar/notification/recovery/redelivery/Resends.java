@@ -7,6 +7,7 @@ import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
+import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.inbox.NewEmails;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -58,9 +59,11 @@ class Resends {
     locked.requireCheckedLedger();
     OrderEvent event = decision.event();
     OrderRecords records = decision.email().records();
-    String recipient = decision.recipient();
+    // Only the reading that the decision was based on shows whether an address is a one-off.
     boolean redirected =
-        !StoredAddress.fold(recipient).equals(StoredAddress.fold(event.recipient()));
+        !StoredAddress.fold(decision.recipient()).equals(StoredAddress.fold(event.recipient()));
+    OrderEvent current = withPersonalData(event);
+    String recipient = redirected ? decision.recipient() : current.recipient();
     UUID original =
         records.emailsAbout(event).stream()
             .filter(each -> each.resentAt() == null)
@@ -73,15 +76,16 @@ class Resends {
             requireNonNullElse(original, request.key()),
             request.order(),
             type,
-            orders.payloadOf(event));
+            EventJson.write(current.data()));
     if (!event.isForCustomer()
         && (redirected || records.emailsAbout(event).stream().anyMatch(records::isRedirected))) {
       // First, so that no email goes to an address by which it cannot be erased.
       orders.addRecipient(requireNonNull(event.emailId()), recipient);
     }
+    String oneOff = redirected ? recipient : null;
     queue.resend(
         new Resend(
-            emails.resend(DerivedEvents.resend(source, request.key(), recipient, clock.instant())),
+            emails.resend(DerivedEvents.resend(source, request.key(), oneOff, clock.instant())),
             original,
             request.operator(),
             request.reason(),
@@ -93,6 +97,16 @@ class Resends {
         request.operator(),
         kinds.nameOf(type),
         request.order());
+  }
+
+  /** Reads the event again, so a correction or an erasure may have changed it. */
+  private OrderEvent withPersonalData(OrderEvent listed) {
+    OrderEvent current = orders.complete(listed);
+    if (!current.hasPersonalData()) {
+      throw new RedeliveryRejected(
+          current.dataExpiredAt() == null ? Obstacle.ERASED : Obstacle.CUSTOMER_DATA_EXPIRED);
+    }
+    return current;
   }
 
   /** If the resend fails too, it gets a dead letter of its own. */

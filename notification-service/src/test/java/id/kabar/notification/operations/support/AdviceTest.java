@@ -127,6 +127,7 @@ class AdviceTest {
             null,
             false,
             false,
+            null,
             state == EmailState.BOUNCED ? AT : null,
             null,
             null,

@@ -173,6 +173,28 @@ class OrderPageIT extends ServiceWithWebhooks {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "user unknown, correct-address, sity@neu.example, has been replaced since. The order now has j***@neu.example",
+    "mailbox full, send-again, '', 'to j***@neu.example, because the address has just been corrected'"
+  })
+  void noticeNamesTheAddressOfACorrectionThatHasOvertakenTheRequest(
+      String reply, String action, String typed, String notice) {
+    PROVIDER.answers(422, reply);
+    UUID order = paidOrder(event);
+    awaitDeadLetter(event, "OPEN REJECTED");
+    PROVIDER.reset();
+    open("#/orders/" + order, "agent");
+    browser.click("#emails ." + action);
+    ORDERS.showsCorrection(order, "joko@neu.example");
+
+    browser.find("#act-to").sendKeys(typed, Keys.ENTER);
+
+    browser.shows("#notice", notice);
+    assertThat(browser.text("#notice")).doesNotContain("later emails go");
+    browser.shows("#emails > :nth-child(2) .summary", "accepted");
+  }
+
   @Test
   void arrivalIsNotClaimedForAnEmailThatAColleagueHasSentMeanwhile() {
     UUID order = orderWithUnknownOutcome();

@@ -37,6 +37,8 @@ public record EmailPage(
    * @param recipient masked; null if it was erased or is not known
    * @param handled whether a person discarded it after the provider had rejected or bounced it
    * @param beforeCorrection whether its situation concerns an address that was corrected afterwards
+   * @param duringCorrection whether it was being sent during a correction, so that it may have gone
+   *     to the address before {@code recipient}
    * @param copy whether it is the shop's copy
    * @param incomplete whether it lacks its number, key, subject and recipient, because
    *     order-service is unavailable
@@ -60,6 +62,7 @@ public record EmailPage(
       boolean needsAttention,
       boolean handled,
       boolean beforeCorrection,
+      boolean duringCorrection,
       boolean copy,
       boolean ccOrBcc,
       boolean resend,

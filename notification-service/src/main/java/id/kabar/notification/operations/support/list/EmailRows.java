@@ -16,6 +16,7 @@ import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.Recipients;
 import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.status.Situations;
+import id.kabar.notification.status.Situations.Overtaken;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.notification.web.MaskedAddress;
 import id.kabar.support.database.SqlFile;
@@ -99,7 +100,7 @@ public class EmailRows {
     } catch (OrderServiceException e) {
       failure = e.getMessage();
     }
-    Set<UUID> corrected = beforeCorrection(dispatches.values(), orderOfEmail, recipients);
+    Overtaken corrected = overtaken(dispatches.values(), orderOfEmail, recipients);
     List<ListedEmail> rows = new ArrayList<>();
     for (Selected each : emails) {
       Dispatch dispatch = requireNonNull(dispatches.get(each.email().eventId()));
@@ -123,7 +124,7 @@ public class EmailRows {
     Set<UUID> ids = new LinkedHashSet<>(orderOfEmail.values());
     dispatches.forEach(each -> ids.add(each.originalId()));
     Recipients found = orders.recipients(ids);
-    Set<UUID> corrected = beforeCorrection(dispatches, orderOfEmail, found);
+    Set<UUID> corrected = overtaken(dispatches, orderOfEmail, found).before();
     Map<UUID, Addressed> addressed = new HashMap<>();
     for (Dispatch each : dispatches) {
       OrderRecipient order =
@@ -136,7 +137,7 @@ public class EmailRows {
     return addressed;
   }
 
-  private Set<UUID> beforeCorrection(
+  private Overtaken overtaken(
       Collection<Dispatch> emails, Map<UUID, UUID> orderOfEmail, Recipients known) {
     Map<UUID, List<Instant>> corrections = new HashMap<>();
     for (Dispatch each : emails) {
@@ -144,7 +145,7 @@ public class EmailRows {
       corrections.put(each.eventId(), each.corrections(known, order));
       corrections.putIfAbsent(each.originalId(), List.of()); // an old resend is compared with it
     }
-    return situations.endedBefore(corrections);
+    return situations.overtakenBy(corrections);
   }
 
   private Map<UUID, Dispatch> dispatchesOf(Stream<UUID> emails) {
@@ -159,7 +160,7 @@ public class EmailRows {
       Selected selected,
       Dispatch dispatch,
       Recipients recipients,
-      Set<UUID> corrected,
+      Overtaken corrected,
       boolean incomplete,
       boolean subjects) {
     Candidate email = selected.email();
@@ -190,7 +191,8 @@ public class EmailRows {
         selected.nextActor(),
         selected.nextActor() == NextActor.PERSON,
         selected.handled(),
-        selected.situation().concernsOneAddress() && corrected.contains(email.eventId()),
+        selected.situation().concernsOneAddress() && corrected.before().contains(email.eventId()),
+        corrected.during().contains(email.eventId()),
         copy,
         !copy && request != null && request.ccOrBcc(),
         dispatch.resend(),
