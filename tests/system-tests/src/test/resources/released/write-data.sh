@@ -14,6 +14,7 @@ sql() { psql --no-psqlrc --tuples-only --no-align --command="$2" "postgresql://p
 post() { http "$orders/$1" --json "$2" && echo; }
 as_root() { if ((EUID)); then sudo "$@"; else "$@"; fi; }
 mailbox_admin() { as_root doveadm -c "$mailbox/dovecot.conf" "$@"; }
+order_id() { sql orders "select id from orders where order_number = 'R/$1'"; }
 row() { sql shop "insert into kabar_outbox (type, payload) values ('$1', '$2')"; }
 
 # DATABASE NUMBER ROWS
@@ -49,8 +50,8 @@ ship() { post shipments "$(about "$1" 'reference: "1"')"; }
 refund() { post refunds "$(about "$1" 'reference: "1", amount: 800')"; }
 
 write_finished_emails() {
-  http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 422, "address": "^(rejected|attention|erased2)"}'
-  for name in erased2 mailed1 mailed2 rejected1 erased1 cancelled1 aged1; do pay $name; done
+  http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 422, "address": "^(rejected|replayed|attention|erased2)"}'
+  for name in erased2 mailed1 mailed2 rejected1 replayed1 erased1 cancelled1 aged1; do pay $name; done
   ship mailed1
   refund mailed1
   post orders "$(order pending1)"
@@ -66,7 +67,7 @@ write_finished_emails() {
   row email "$(mime mime1 'reference: "M/1"')"
   row email "$(mime attention1 'reference: "M/9"')"
   await_count shop 4 "kabar_outbox where outcome is not null and payload like '%1@example.com%'"
-  await_count notifications 4 dead_letter
+  await_count notifications 5 dead_letter
   await_count notifications 0 inbox
   http --request DELETE $stub/__admin/faults
   kabar erase --address erased1@example.com --on local
@@ -114,19 +115,34 @@ END
   as_root dovecot -c "$mailbox/dovecot.conf"
 }
 
-# notification-service reads it within a minute.
-write_bounce() {
-  row payment "$(order bounced1)"
-  await_count shop 1 "kabar_outbox where order_number = 'R/bounced1' and outcome like 'sent %'"
+# NAME
+bounce() {
+  await_count shop 1 "kabar_outbox where order_number = 'R/$1' and outcome like 'sent %'"
   local event
-  event=$(sql shop "select split_part(outcome, ' ', 2) from kabar_outbox where order_number = 'R/bounced1'")
+  event=$(sql shop "select split_part(outcome, ' ', 2) from kabar_outbox where order_number = 'R/$1'")
   printf '%s\r\n' 'From: MAILER-DAEMON@example.com' 'Content-Type: multipart/report; report-type=delivery-status; boundary=b' '' \
     --b '' 'The email could not be delivered.' \
     --b 'Content-Type: message/delivery-status' '' 'Reporting-MTA: dns; example.com' '' \
-    'Final-Recipient: rfc822; bounced1@example.com' 'Action: failed' 'Status: 5.1.1' 'Diagnostic-Code: smtp; 550 5.1.1 User unknown' \
-    --b 'Content-Type: text/rfc822-headers' '' 'To: bounced1@example.com' "X-Kabar-Event-Id: $event" '' \
+    "Final-Recipient: rfc822; $1@example.com" 'Action: failed' 'Status: 5.1.1' 'Diagnostic-Code: smtp; 550 5.1.1 User unknown' \
+    --b 'Content-Type: text/rfc822-headers' '' "To: $1@example.com" "X-Kabar-Event-Id: $event" '' \
     --b-- | mailbox_admin save -u bounces
-  await_count notifications 1 "dead_letter where cause = 'BOUNCED'"
+}
+
+# The mail server accepts the first copy without a reply, and a forced replay job sends the second.
+write_repeated_email() {
+  http --request PUT $stub/__admin/faults --json '{"mode": "reset", "afterAccepting": true, "address": "^repeated"}'
+  row payment "$(order repeated1)"
+  await_count notifications 1 "dead_letter where cause = 'OUTCOME_UNKNOWN'"
+  http --request DELETE $stub/__admin/faults
+  kabar dead-letters replay --order "$(order_id repeated1)" --force --reason fixture --require-match --on local
+}
+
+# notification-service reads them within a minute.
+write_bounces() {
+  row payment "$(order bounced1)"
+  bounce bounced1
+  bounce repeated1
+  await_count notifications 2 "dead_letter where cause = 'BOUNCED'"
 }
 
 # Over SMTP, this fault is a 554 that names no cause. Without the accepted email in between, the third refusal would suspend sending.
@@ -134,7 +150,7 @@ write_shared_refusal() {
   http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 403, "address": "^refused"}'
   pay refused1
   pay refused2
-  await_count notifications 7 dead_letter
+  await_count notifications 9 "dead_letter where state = 'OPEN'"
   row payment "$(order between1)"
   await_count shop 1 "kabar_outbox where order_number = 'R/between1' and outcome like 'sent %'"
   pay refused3
@@ -166,12 +182,17 @@ fill_inbox() {
 write_expired_claims() {
   pay crashed1
   local order
-  order=$(sql orders "select id from orders where order_number = 'R/crashed1'")
+  order=$(order_id crashed1)
   await_count notifications 1 "inbox where order_id = '$order'"
   for claim in 1 2 3 4; do
     sql notifications "select event from claim_emails(array(select event_id from inbox where order_id = '$order'), 'crashed-$claim', '0 s', null)"
   done
   sql notifications "update inbox set expired_claims = 3, due_at = now() where order_id = '$order'"
+}
+
+# The job stays unfinished, because sending is paused.
+start_replay_job() {
+  kabar dead-letters replay --order "$(order_id replayed1)" --reason fixture --require-match --detach --on local
 }
 
 # SERVICE MANAGEMENT_PORT API_PORT
@@ -214,12 +235,14 @@ write_old_failed_row
 age_order
 kabar down
 ORDERS_PERSONAL_DATA_RETENTION=730d EMAIL_BOUNCES_URL=imap://127.0.0.1:14143 EMAIL_BOUNCES_USERNAME=bounces EMAIL_BOUNCES_PASSWORD=fixture up --email smtp
-write_bounce
+write_repeated_email
+write_bounces
 await_count orders 1 expired_address
 await_count orders 1 "orders where expired_emails is not null"
 write_shared_refusal
 fill_inbox
 write_expired_claims
+start_replay_job
 record_contracts order-service 15080 14080
 record_contracts outbox-relay 15081 15081
 record_contracts notification-service 15082 15082

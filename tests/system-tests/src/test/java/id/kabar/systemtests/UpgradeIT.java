@@ -227,27 +227,85 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf665fdd1OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("665fdd1"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      assertCompletesThePendingErasure(kabar);
-      assertThat(
-              database(kabar.stack(), "notifications")
-                  .sql("select expired_claims from inbox where order_id::text = ?")
-                  .param(order(kabar, "crashed1@example.com"))
-                  .query(Integer.class)
-                  .single())
-          .isEqualTo(3);
-      resumeAndAssertSharedRefusalAndExpiredAddress(
-          kabar,
-          Map.of(
-              "erased2", List.of(),
-              "aged1", List.of(),
-              "bounced1", List.of(),
-              "crashed1", List.of("Payment")),
-          List.of(ERASURE, CORRECTION, ERASURE));
-      assertExpiredOrderRecognizesItsCustomer(kabar);
-      assertBounceAwaitsSupport(kabar);
+      resumeAndAssertBounceAndExpiredClaims(kabar, Map.of());
     }
+  }
+
+  @Test
+  void dataOfDe56521OpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("de56521"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      assertThat(replayJobs(kabar)).startsWith("OPERATOR RUNNING {\"WAITING\":1}");
+      resumeAndAssertBounceAndExpiredClaims(
+          kabar, Map.of("repeated1", List.of(), "replayed1", List.of("Payment")));
+      assertThat(replayJobs(kabar))
+          .endsWith(
+              "OPERATOR DONE {\"SENT\":1}", // replayed1
+              "REDRIVE DONE {\"SENT\":2}", // refused1 and refused2
+              "OPERATOR DONE {\"FAILED_AGAIN\":1}"); // repeated1, which then bounced
+      assertBounceOfRepeatedEmailRequiresForce(kabar);
+    }
+  }
+
+  /** The kind, state and outcomes of each job, the newest first. */
+  private static List<String> replayJobs(Kabar kabar) {
+    return kabar
+        .management(Kabar.NOTIFICATION)
+        .get("/dead-letters/jobs")
+        .required("jobs")
+        .valueStream()
+        .map(
+            job ->
+                String.join(
+                    " ",
+                    job.required("kind").asString(),
+                    job.required("state").asString(),
+                    job.required("outcomes").toString()))
+        .toList();
+  }
+
+  /** The release has sent this email again after an unknown outcome, and one copy has bounced. */
+  private static void assertBounceOfRepeatedEmailRequiresForce(Kabar kabar) {
+    ServiceClient notifications = kabar.management(Kabar.NOTIFICATION);
+    String order = order(kabar, "repeated1@example.com");
+    JsonNode email = notifications.get("/orders/" + order).at("/emails/0");
+    assertThat(email.required("situation").asString()).isEqualTo("ADDRESS_UNKNOWN");
+    assertThat(email.required("mayHaveArrived").asBoolean()).isTrue();
+
+    JsonNode replay =
+        notifications.post("/dead-letters/replay", Map.of("orderId", order, "dryRun", true));
+
+    assertThat(replay.required("refusals")).hasToString("{\"OUTCOME_UNKNOWN\":1}");
+  }
+
+  /**
+   * Checks what every archive since 665fdd1 has.
+   *
+   * @param others the subjects that the archive's other customers must receive
+   */
+  private static void resumeAndAssertBounceAndExpiredClaims(
+      Kabar kabar, Map<String, List<String>> others) throws IOException {
+    assertCompletesThePendingErasure(kabar);
+    assertThat(
+            database(kabar.stack(), "notifications")
+                .sql("select expired_claims from inbox where order_id::text = ?")
+                .param(order(kabar, "crashed1@example.com"))
+                .query(Integer.class)
+                .single())
+        .isEqualTo(3);
+    Map<String, List<String>> subjects = new HashMap<>(others);
+    subjects.putAll(
+        Map.of(
+            "erased2", List.of(),
+            "aged1", List.of(),
+            "bounced1", List.of(),
+            "crashed1", List.of("Payment")));
+    resumeAndAssertSharedRefusalAndExpiredAddress(
+        kabar, subjects, List.of(ERASURE, CORRECTION, ERASURE));
+    assertExpiredOrderRecognizesItsCustomer(kabar);
+    assertBounceAwaitsSupport(kabar);
   }
 
   /** The release has read this bounce from a mailbox. */
@@ -716,7 +774,7 @@ class UpgradeIT {
     for (String service : List.of(Kabar.ORDER_SERVICE, Kabar.RELAY, Kabar.NOTIFICATION)) {
       List<String> exported =
           kabar.metrics(service).map(line -> line.replaceAll("^# TYPE |[{ ].*", "")).toList();
-      assertThat(Files.readAllLines(RELEASED.resolve("665fdd1-" + service + "-metrics.txt")))
+      assertThat(Files.readAllLines(RELEASED.resolve("de56521-" + service + "-metrics.txt")))
           .filteredOn(metric -> !exported.contains(metric))
           .as("missing metrics of " + service)
           .isEmpty();

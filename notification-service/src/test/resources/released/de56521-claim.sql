@@ -44,8 +44,11 @@ with due as materialized (
                 when waits_for_earlier_email(i.order_id, i.sequence, i.arrived, i.follows, i.copy_of is not null,
                                              i.since, cast(:maxWait as interval), :maxRedrives)
                     then 'WAITS_FOR_EARLIER_EMAIL'
-                -- One email of a batch may be crashing the service. From the second expiry, each is postponed once,
-                -- after which it is no longer due at the end of its claim. From the third, they are claimed one at a time.
+                -- The crash counter. One email of a batch may be crashing the service, and three thresholds isolate it:
+                -- 2: One expiry is an ordinary crash. From the second, each email is postponed once by a random time,
+                --    after which it is no longer due at the end of its claim. That separates the batch.
+                -- 3: They are claimed one at a time. The number is a literal, so that the partial index applies.
+                -- 5 (maxExpiries): It has failed twice without another suspect, so the caller sets it aside.
                 when expiries >= 2 and expiries < :maxExpiries
                      and (i.due_at = p.claim_expires_at
                           or expiries >= 3 and (i.event_id <> (select event_id from due where expired_claims >= 2 limit 1)
@@ -58,7 +61,7 @@ with due as materialized (
     left join lateral (select * from processed_event where event_id = i.event_id for update) p on true
     -- Its claims in a row that have ended without a result. The column lacks the latest, which this statement takes over.
     cross join lateral (select case when p.state = 'SENDING' then i.expired_claims + 1 else 0 end) expired (expiries)
-), probe as ( -- one probe at a time across all instances
+), probe as ( -- takes the lease of SendingStateMachine, so that all instances have one probe at a time
     update provider
     set shut_until = now() + cast(:lifetime as interval), untried_probe_at = null
     where case :mode when 'PROBE' then not pause_is_running(shut_until)
