@@ -17,6 +17,12 @@ public sealed class OrderLookupFailed extends RuntimeException {
     this.permanent = permanent;
   }
 
+  /** A temporary failure. */
+  OrderLookupFailed(OrderServiceException cause) {
+    super(cause.getMessage(), cause);
+    this.permanent = false;
+  }
+
   /** Whether order-service lacks what was requested, so that a retry would fail too. */
   public boolean isPermanent() {
     return permanent;

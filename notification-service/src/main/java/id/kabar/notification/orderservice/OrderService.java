@@ -318,6 +318,6 @@ public class OrderService {
   private static OrderLookupFailed lookupFailed(OrderServiceException e) {
     return e.status() == 404
         ? new OrderLookupFailed("order-service has no such order or email", true)
-        : new OrderLookupFailed(e.getMessage(), false);
+        : new OrderLookupFailed(e);
   }
 }

@@ -180,6 +180,14 @@ class OrderServiceTest {
   }
 
   @Test
+  void failedListKeepsTheStatusOfTheResponse() {
+    orderService.stubFor(
+        get(anyUrl()).willReturn(okForContentType("application/json", "{}").withStatus(503)));
+
+    assertThatThrownBy(orders()::shopOutbox).cause().hasFieldOrPropertyWithValue("status", 503);
+  }
+
+  @Test
   void notFoundIsTemporaryForAListAndPermanentForOneOrder() {
     orderService.stubFor(
         get(anyUrl()).willReturn(notFound().withHeader("Content-Type", "application/json")));

@@ -54,6 +54,10 @@ public class ShopOutbox implements FailedRows {
       @Nullable Duration oldestFailed,
       @Nullable String problem) {
 
+    public static Backlog unreadable(Unavailable cause) {
+      return new Backlog(0, null, false, 0, null, cause.getMessage());
+    }
+
     public Backlog asLate() {
       return new Backlog(waiting, oldestWaiting, true, failed, oldestFailed, problem);
     }
@@ -141,7 +145,7 @@ public class ShopOutbox implements FailedRows {
                 null);
           });
     } catch (Unavailable e) {
-      return new Backlog(0, null, false, 0, null, e.getMessage());
+      return Backlog.unreadable(e);
     }
   }
 

@@ -74,11 +74,17 @@ record ArrivalConditions(
     return new Observation(Alert.RECONCILIATION_FAILING, failure.isPresent(), effect, cause, null);
   }
 
-  /** The request also times out when the shop's database hangs. */
+  /**
+   * The request also times out when the shop's database hangs. An error status is order-service's
+   * own failure, because it describes an unreadable table in an ordinary response.
+   */
   private ShopOutbox shopOutbox() {
     try {
       return orders.shopOutbox();
     } catch (OrderLookupFailed failure) {
+      if (failure.getCause() instanceof OrderServiceException error && error.status() != 0) {
+        throw error;
+      }
       directory.rejectedReports(); // throws if order-service itself is at fault
       return ShopOutbox.unreadable(String.valueOf(failure.getMessage()));
     }

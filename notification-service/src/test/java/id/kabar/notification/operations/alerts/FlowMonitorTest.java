@@ -115,6 +115,7 @@ class FlowMonitorTest {
           no-grant,           DELAYED,        SHOP_OUTBOX_UNREADABLE,     0, true,  ERROR
           timeout,            DELAYED,        SHOP_OUTBOX_UNREADABLE,     0, true,  ERROR
           timeout no-orders,  DELAYED,        ORDER_SERVICE_UNAVAILABLE,  0, true,  ERROR
+          no-connection,      DELAYED,        ORDER_SERVICE_UNAVAILABLE,  0, true,  ERROR
           failing,            UNKNOWN,        RECONCILIATION_FAILING,     0, false, ERROR
           no-database,        UNKNOWN,        ,                           0, true,  ERROR
           disabled,           PARTLY_CHECKED, ,                            , false, WARNING
@@ -320,6 +321,11 @@ class FlowMonitorTest {
       case "no-grant" -> when(orders.shopOutbox()).thenReturn(ShopOutbox.unreadable("no grant"));
       case "timeout" ->
           when(orders.shopOutbox()).thenThrow(new OrderLookupFailed("timeout", false));
+      case "no-connection" ->
+          when(orders.shopOutbox())
+              .thenThrow(
+                  new OrderLookupFailed("HTTP 503", false)
+                      .initCause(new OrderServiceException(503, "HTTP 503")));
       case "no-orders" -> when(directory.rejectedReports()).thenThrow(unreachable);
       case "no-database" -> when(inbox.pending()).thenThrow(new QueryTimeoutException("timeout"));
       default -> assertThat(fault).isEqualTo("none");

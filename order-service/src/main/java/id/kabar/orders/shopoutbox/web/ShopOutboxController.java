@@ -56,13 +56,18 @@ class ShopOutboxController {
     // Lost rows are late before the reader has found them, too. It reopens them, then records that.
     boolean compared = !outbox.isEnabled() || recovery.isCompared();
     ShopOutbox.Backlog backlog = compared ? outbox.backlog() : outbox.backlog().asLate();
-    boolean empty = backlog.waiting() + backlog.failed() == 0;
+    List<BacklogView.Row> rows = List.of();
+    try {
+      rows = backlog.waiting() + backlog.failed() == 0 ? rows : oldestRows();
+    } catch (ShopOutbox.Unavailable e) { // an error status would blame Kabar's own database
+      backlog = ShopOutbox.Backlog.unreadable(e);
+    }
     return BacklogView.of(
         outbox.isEnabled(),
         recovery.keepsChanges(),
         changes.recovered(),
         backlog,
-        empty ? List.of() : oldestRows(),
+        rows,
         recovery.unchecked().orElse(null),
         outbox.keepsOutcomes());
   }

@@ -70,6 +70,20 @@ class ShopOutboxOperatorsIT {
     assertThat(act(row + "/dismiss", "").status()).isEqualTo(200);
   }
 
+  @Test
+  void tableWhoseRowsCannotBeListedIsAProblemAndNoErrorOfKabar() {
+    failedRow("email", "{}");
+    TABLE.execute("alter table kabar_outbox rename order_number to renamed");
+    try {
+      Response response = shop.get("/shop-outbox");
+
+      assertThat(response.status()).isEqualTo(200);
+      assertThat(response.text("problem")).contains("order_number");
+    } finally {
+      TABLE.execute("alter table kabar_outbox rename renamed to order_number");
+    }
+  }
+
   /** Rows with one key share a report, which has only the error of the latest. */
   @ParameterizedTest
   @CsvSource(
