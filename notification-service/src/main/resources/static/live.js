@@ -1,6 +1,6 @@
 // Keeps a page up to date while it is visible.
 import { byId, messageOf, notify } from './dom.js';
-import { loadRole, request } from './session.js';
+import { RequestFailed, loadRole, request } from './session.js';
 
 /** @typedef {(path: string) => Promise<any>} Get */
 /** @typedef {(get: Get, background: boolean) => Promise<unknown>} Load */
@@ -11,11 +11,27 @@ const INTERVAL_MILLIS = 3000;
 let load = () => Promise.resolve();
 let warning = '';
 
+/** The latest request that got HTTP 400. @type {{path: string, problem: RequestFailed} | null} */
+let invalid = null;
+
+/**
+ * Polling does not repeat an invalid request, because its response would be the same.
+ * @param {string} path
+ */
+export async function read(path, background = false) {
+  if (background && invalid?.path === path) throw invalid.problem;
+  if (invalid?.path === path) invalid = null;
+  return request('GET', path, undefined, { background }).catch(problem => {
+    if (problem instanceof RequestFailed && problem.status === 400) invalid = { path, problem };
+    throw problem;
+  });
+}
+
 /** Loads the page's data, and shows a notice for as long as that fails. The error of an action takes precedence. */
 async function update(background = false) {
   try {
     await loadRole();
-    await load(path => request('GET', path, undefined, { background }), background);
+    await load(path => read(path, background), background);
     if (byId('notice').textContent === warning) notify('');
   } catch (problem) {
     if (byId('notice').matches('.bad') && byId('notice').textContent !== warning) return;

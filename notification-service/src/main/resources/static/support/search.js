@@ -1,7 +1,8 @@
 // Searches while the user types, and resolves links to an order number, key or ID.
 import { byId, element, link, messageOf, setChildren, setContent, typedById } from '../dom.js';
 import { UUID, plural } from '../format.js';
-import { request } from '../session.js';
+import { read } from '../live.js';
+import { RequestFailed } from '../session.js';
 import { rejectedReport } from './report.js';
 import { NO_FILTER, currentRoute, goToList, hideSearchText, orderUrl } from './route.js';
 import { emailTitle, entry } from './words.js';
@@ -45,18 +46,20 @@ function matchItem(match, otherDomain = false) {
  * @param {SearchResult} result
  * @param {string} text
  */
-function outcomeOf({ matches, rejectedReports, more, otherDomains, partialAddresses }, text) {
+function outcomeOf({ matches, rejectedReports, otherDomains, partialAddresses }, text) {
   const rejection = rejectedReports.length > 0 && 'Kabar rejected the shop’s request, so no email was sent.';
   if (otherDomains.length) {
     const beginning = rejection ? `${rejection} The other results` : `Kabar has no email for “${text}”. These`;
     return `${beginning} have the same name at another domain: a typing mistake, or another person. Check with the customer.`;
   }
-  if (more) return `The first ${plural(matches.length, 'result')}. Type more to narrow the search.`;
   const open = rejectedReports.length + matches.filter(match => (match.latest ?? match.mostUrgent)?.needsAttention).length;
   if (matches.length > 0) return plural(matches.length + rejectedReports.length, 'result') + (open > 0 ? `, ${open} needing attention` : '');
   if (rejection) return rejection;
   return `Nothing matches “${text}”. Try the beginning of the order number, or ${partialAddresses ? 'the first three or more characters of the' : 'the whole'} address.`;
 }
+
+/** @param {SearchResult} result */
+const isCutOff = ({ more, moreOtherDomains, moreRejectedReports }) => more || moreOtherDomains || moreRejectedReports;
 
 /** @param {SearchResult} result */
 const mayMissRejections = ({ matches, rejectedReports }) =>
@@ -71,6 +74,9 @@ function showOutcome(outcome, items = []) {
   setChildren(byId('matches'), items);
 }
 
+/** @param {unknown} problem */
+const showFailure = problem => showOutcome([`The search failed: ${messageOf(problem)}`]);
+
 /**
  * Shows the results, unless the user starts another search meanwhile.
  * @param {string} text
@@ -79,12 +85,16 @@ function showOutcome(outcome, items = []) {
 export async function loadSearch(text, get) {
   if (/^#*$/.test(text)) return void showOutcome(text ? ['Type the order number.'] : []);
   const search = latestSearch;
-  /** @type {SearchResult} */
-  const result = await get('/search?' + new URLSearchParams({ q: text }));
-  if (search !== latestSearch) return;
+  /** @type {SearchResult | void} */
+  const result = await get('/search?' + new URLSearchParams({ q: text })).catch(problem => {
+    if (!(problem instanceof RequestFailed && problem.status === 400)) throw problem;
+    if (search === latestSearch) showFailure(problem);
+  });
+  if (!result || search !== latestSearch) return;
   if (result.matches.some(match => match.matchedBy === 'ADDRESS')) hideSearchText();
   const hint = mayMissRejections(result) ? element('span', 'hint', 'A request that Kabar has rejected is found only by its whole address or order number.') : '';
-  showOutcome([outcomeOf(result, text), hint, element('strong', 'on-its-way', 'A recent email may still be on its way from the shop to Kabar. It appears here when the delay is over.')],
+  const cutOff = isCutOff(result) ? element('span', 'hint', 'More may match. Type more to narrow the search.') : '';
+  showOutcome([outcomeOf(result, text), cutOff, hint, element('strong', 'on-its-way', 'A recent email may still be on its way from the shop to Kabar. It appears here when the delay is over.')],
       [...result.matches.map(match => matchItem(match)), ...result.rejectedReports.map(report => rejectedReport(report, () => showSearch(input.value.trim()))),
         ...result.otherDomains.map(match => matchItem(match, true))]);
   return result;
@@ -96,9 +106,9 @@ export async function showSearch(text) {
   clearTimeout(typing);
   if (input.value.trim() !== text) input.value = text;
   try {
-    return await loadSearch(text, path => request('GET', path));
+    return await loadSearch(text, read);
   } catch (problem) {
-    if (search === latestSearch) showOutcome([`The search failed: ${messageOf(problem)}`]);
+    if (search === latestSearch) showFailure(problem);
   }
 }
 

@@ -19,6 +19,7 @@
  * @property {{email: string | null, why: string}[]} waits
  * @property {string | null} note
  * @property {number} [resent]
+ * @property {boolean} [unchanged]
  * @property {boolean} [addressReplaced]
  */
 
@@ -57,7 +58,7 @@
  */
 
 /** @typedef {{name: string | null, contentType: string, available: boolean}} Attachment */
-/** @typedef {{at: string, step: string, text: string, plain: string | null, email: string | null, detail: string | null}} Step */
+/** @typedef {{at: string, step: string, text: string, plain: string | null, email: string | null, detail: string | null, by: string | null}} Step */
 /** @typedef {{subject: string, text: string, html: string, attachments: Attachment[], message: boolean, images: Record<string, string>}} Preview */
 
 /**
@@ -88,6 +89,6 @@
 /** @typedef {{id: number, canBeHandled: boolean, kind: string, orderNumber?: string, orderId?: string, reference?: string, emailReference?: string, at: string, summary: string, detail: string}} RejectedReport */
 /** @typedef {{emails: ListedEmail[], next?: string, note?: string, rejectedReports?: RejectedReport[] | null, storedKinds: string[]}} EmailPage */
 /** @typedef {{id: string, orderNumber?: string, kind?: string, key?: string, reference?: string, recipient?: string, at: string, matchedBy: string, exact: boolean, latest?: ListedEmail, mostUrgent?: ListedEmail | null, pruned?: boolean}} Match */
-/** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean, otherDomains: Match[], partialAddresses: boolean}} SearchResult */
+/** @typedef {{matches: Match[], rejectedReports: RejectedReport[], more: boolean, moreOtherDomains: boolean, moreRejectedReports: boolean, otherDomains: Match[], partialAddresses: boolean}} SearchResult */
 
 export {};

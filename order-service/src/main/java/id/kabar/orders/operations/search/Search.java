@@ -29,10 +29,10 @@ class Search {
       List<RejectedReport> rejectedReports,
       @Schema(description = "Whether `rejectedReports` is full, so that more may match")
           boolean moreRejectedReports,
-      @Schema(description = "Whether more orders or emails match") boolean more,
+      @Schema(description = "Whether more orders or emails may match") boolean more,
       @Schema(description = "If an address has no match: those of its name at other domains")
           List<Match> otherDomains,
-      @Schema(description = "Whether more match at other domains") boolean moreOtherDomains,
+      @Schema(description = "Whether more may match at other domains") boolean moreOtherDomains,
       @Schema(description = "False unless requested, and while their indexes are being built")
           boolean partialAddresses) {}
 
@@ -49,44 +49,64 @@ class Search {
     jdbc.sql(SearchSql.USE_INDEXES).query().singleRow();
     boolean indexed = jdbc.sql(SearchSql.ADDRESSES_ARE_INDEXED).query(Boolean.class).single();
     List<EmailAddress> addresses = text.addresses();
-    List<Match> found = new ArrayList<>();
-    text.id().ifPresent(id -> found.addAll(byId(id)));
-    addresses.forEach(address -> found.addAll(byAddress(address, indexed)));
+    var found = new Found();
+    text.id().ifPresent(id -> found.add(byId(id)));
+    addresses.forEach(address -> found.add(byAddress(address, indexed)));
     for (String form : text.forms()) {
-      found.addAll(byBeginning(Match.Field.ORDER_NUMBER, form));
-      found.addAll(byBeginning(Match.Field.REFERENCE, form));
-      found.addAll(byBeginning(Match.Field.KEY, form));
+      found.add(byBeginning(Match.Field.ORDER_NUMBER, form));
+      found.add(byBeginning(Match.Field.REFERENCE, form));
+      found.add(byBeginning(Match.Field.KEY, form));
     }
     for (String form : text.trackingForms()) {
-      found.addAll(byBeginning(Match.Field.TRACKING_NUMBER, form));
+      found.add(byBeginning(Match.Field.TRACKING_NUMBER, form));
     }
-    found.sort(bestFirst(text));
+    found.matches.sort(bestFirst(text));
     boolean partial = partialAddresses && indexed;
-    List<Match> otherDomains = new ArrayList<>();
+    var otherDomains = new Found();
     if (partial && addresses.isEmpty()) {
-      text.addressBeginnings()
-          .forEach(form -> found.addAll(byBeginning(Match.Field.ADDRESS, form)));
+      text.addressBeginnings().forEach(form -> found.add(byBeginning(Match.Field.ADDRESS, form)));
       // Generated keys begin with anything, and would leave no room for these.
-      found.sort(comparing(it -> !it.exact() && it.matchedBy().compareTo(Match.Field.KEY) >= 0));
+      found.matches.sort(
+          comparing(it -> !it.exact() && it.matchedBy().compareTo(Match.Field.KEY) >= 0));
     }
-    if (partial && found.isEmpty()) {
-      text.sameName().forEach(form -> otherDomains.addAll(byBeginning(Match.Field.ADDRESS, form)));
+    if (partial && found.matches.isEmpty()) {
+      text.sameName().forEach(form -> otherDomains.add(byBeginning(Match.Field.ADDRESS, form)));
     }
     List<RejectedReport> reports = rejected.search(text.text(), text.forms());
     return new Result(
-        distinct(found).limit(MAX_MATCHES).toList(),
+        found.first(),
         reports,
         reports.size() == RejectedReports.MAX_LISTED,
-        distinct(found).count() > MAX_MATCHES,
-        distinct(otherDomains).limit(MAX_MATCHES).toList(),
-        distinct(otherDomains).count() > MAX_MATCHES,
+        found.mayHaveMore(),
+        otherDomains.first(),
+        otherDomains.mayHaveMore(),
         partial);
   }
 
-  private static Stream<Match> distinct(List<Match> matches) {
-    Map<UUID, Match> byId = new LinkedHashMap<>();
-    matches.forEach(match -> byId.putIfAbsent(match.id(), match));
-    return byId.values().stream();
+  /** The rows of several queries, in which an order or email can occur many times. */
+  private static final class Found {
+
+    private final List<Match> matches = new ArrayList<>();
+    private boolean cutOff;
+
+    void add(List<Match> rows) {
+      matches.addAll(rows);
+      cutOff |= rows.size() > MAX_MATCHES;
+    }
+
+    List<Match> first() {
+      return distinct().limit(MAX_MATCHES).toList();
+    }
+
+    boolean mayHaveMore() {
+      return cutOff || distinct().count() > MAX_MATCHES;
+    }
+
+    private Stream<Match> distinct() {
+      Map<UUID, Match> byId = new LinkedHashMap<>();
+      matches.forEach(match -> byId.putIfAbsent(match.id(), match));
+      return byId.values().stream();
+    }
   }
 
   /** Of order numbers that differ only in case, the one that was typed comes first. */

@@ -88,6 +88,20 @@ class SearchIT {
   }
 
   @Test
+  void saysThatMoreMayMatchWhenOneOrdersParcelsFillTheLimit() {
+    String shipment = "{'orderNumber': '%s', 'reference': '%s', 'trackingNumber': 'JP%s%s'}";
+    pay("A" + upper);
+    String busy = pay("B" + upper);
+    shop.report("/shipments", shipment, "A" + upper, "A", upper, "A");
+    for (int parcel = 0; parcel <= Search.MAX_MATCHES; parcel++) {
+      shop.report("/shipments", shipment, "B" + upper, parcel, upper, "B" + parcel);
+    }
+
+    assertThat(ids("jp" + lower)).contains(busy);
+    assertThat(search("jp" + lower).get("more").asBoolean()).isTrue();
+  }
+
+  @Test
   void wildcardsAreText() {
     pay(upper + "ab");
     Map<String, String> orders =

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 import tools.jackson.databind.JsonNode;
@@ -522,6 +523,38 @@ class EmailListPageIT extends ServiceWithWebhooks {
     browser.shows("#search-status", "Nothing matches");
     assertThat(browser.text("#search-status"))
         .contains("rejected is found only by its whole address");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"more", "moreOtherDomains", "moreRejectedReports"})
+  void searchSaysThatAnyOfItsListsIsCutOff(String field) {
+    UUID order = ORDERS.paid();
+    open("");
+    browser.run(
+        """
+        const send = fetch;
+        window.fetch = async (url, options) => Response.json({ ...await (await send(url, options)).json(), %s: true });
+        """
+            .formatted(field));
+
+    browser.find("#query").sendKeys("INV/" + order);
+
+    browser.shows("#matches", "Order INV/" + order);
+    assertThat(browser.text("#search-status")).contains("Type more to narrow the search.");
+  }
+
+  @Test
+  void invalidSearchIsNotRepeated() {
+    browser.open("http://localhost:" + port + "/#/?q=" + "a".repeat(301), "agent", "secret");
+    browser.shows("#search-status", "at most 300 characters");
+
+    String requests =
+        "performance.getEntriesByType('resource').filter(it => it.name.endsWith('%s'))";
+    eventually().until(() -> browser.is(requests.formatted("/flow") + ".length > 1"));
+
+    assertThat(browser.errors()).singleElement().asString().contains("400");
+    assertThat(browser.isVisible("#notice")).isFalse();
+    assertThat(browser.text("#search-status")).contains("at most 300 characters");
   }
 
   @Test
