@@ -1,6 +1,7 @@
 // The header of every page: the navigation, the account, Sign out and the banners.
 import { button, element, link } from './dom.js';
 import { banner, watchFlow } from './flow.js';
+import './focus.js';
 import { inWords } from './format.js';
 import { RequestFailed, onAccount, request, root } from './session.js';
 
