@@ -19,6 +19,9 @@ import { refresh } from './live.js';
  * @property {boolean} [none] there is nothing to confirm
  */
 
+/** Ends a dialog whose action someone else's has preceded. The page then shows the message, and the current state. */
+export class Overtaken extends Error {}
+
 document.body.insertAdjacentHTML('beforeend', `<dialog id="act" aria-labelledby="act-title" aria-describedby="act-text">
   <form id="act-form">
     <h2 id="act-title"></h2>
@@ -104,6 +107,11 @@ form.addEventListener('submit', async event => {
     action.done?.(result);
     await refresh();
   } catch (problem) {
+    if (problem instanceof Overtaken) {
+      if (isShown()) dialog.close();
+      showProblem(problem);
+      return refresh();
+    }
     const message = messageOf(problem).replace(/^to: (?=must|has)/, 'The text '); // the API names its field
     if (isShown()) showRequest(false, message);
     else showProblem(`${action.title} – ${message}`);

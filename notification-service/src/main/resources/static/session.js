@@ -10,6 +10,8 @@ export const isSupport = () => document.body.dataset.role === 'SUPPORT';
 /** The account that the page shows. The server rejects its requests once another one has signed in. */
 let shownAccount = '';
 
+export const accountName = () => new URLSearchParams(shownAccount).get('name');
+
 export class RequestFailed extends Error {
   /**
    * @param {string} message

@@ -1,5 +1,5 @@
 // The dialog for one dead letter.
-import { confirmAction } from '../confirm.js';
+import { Overtaken, confirmAction } from '../confirm.js';
 import { announce, byId, definitions, element, link, notify, showProblem } from '../dom.js';
 import { causeName, formatTime, inWords, logClues, plural, time } from '../format.js';
 import { request } from '../session.js';
@@ -102,27 +102,53 @@ byId('letter-full').addEventListener('click', () => loadDetails(shown.letter.id,
 }));
 
 /** Closes the details, unless the user has opened those of another dead letter during the request. */
+const closeDetails = id => shown.letter.id === id && byId('letter').close();
+
 function showResult({ id, state, detail }, success) {
-  if (shown.letter.id === id) byId('letter').close();
+  closeDetails(id);
   if (state === 'OPEN') notify(`Dead letter ${id} is still open: ${detail}`, true);
   else announce(`Dead letter ${id} ${success}.`);
 }
 
+/** Fails if the history has more new changes than the user's `own`, which is the latest. */
+async function requireNoColleague(before, own) {
+  const { letter, history } = await request('GET', `/dead-letters/${before.letter.id}`).catch(() => before); // the next update reports an outage
+  const isNew = ({ at, action }) => !['SHOW', 'REDRIVE'].includes(action) && !before.history.some(known => known.at === at);
+  const changes = history.filter(isNew);
+  if (changes.length <= own) return;
+  closeDetails(letter.id);
+  const names = new Set(changes.slice(0, changes.length - own).map(change => change.operator));
+  throw new Overtaken(`A colleague (${[...names].join(', ')}) was faster with dead letter ${letter.id}. `
+      + `Your request ${own ? 'was carried out afterwards' : 'changed nothing'}. Its state is now “${stateOf(letter)}”.`);
+}
+
+/** @param before the details that the user has decided on */
+async function change(before, action, body) {
+  const letter = await request('POST', `/dead-letters/${before.letter.id}/${action}`, body).catch(async problem => {
+    if (problem.status === 409) await requireNoColleague(before, 0);
+    throw problem;
+  });
+  await requireNoColleague(before, 1);
+  return letter;
+}
+
 byId('letter-replay').addEventListener('click', () => {
-  const { letter: { id }, obstacle } = shown;
+  const before = shown;
+  const { letter: { id }, obstacle } = before;
   confirmAction({
     title: `Replay dead letter ${id}?`, text: obstacle ? obstacle.explanation : 'The email is queued for sending again.',
     reason: obstacle ? 'required' : null, label: obstacle ? 'Force replay' : 'Replay', danger: Boolean(obstacle),
-    run: ({ reason }) => request('POST', `/dead-letters/${id}/replay`, obstacle ? { force: true, reason } : {}),
+    run: ({ reason }) => change(before, 'replay', obstacle ? { force: true, reason } : {}),
     done: letter => showResult(letter, 'is queued for sending'),
   });
 });
 
 byId('letter-discard').addEventListener('click', () => {
-  const id = shown.letter.id;
+  const before = shown;
+  const { id } = before.letter;
   confirmAction({
     title: `Discard dead letter ${id}?`, text: 'The email will not be sent.', reason: 'required', label: 'Discard', danger: true,
-    run: ({ reason }) => request('POST', `/dead-letters/${id}/discard`, { reason }),
+    run: ({ reason }) => change(before, 'discard', { reason }),
     done: letter => showResult(letter, 'was discarded'),
   });
 });

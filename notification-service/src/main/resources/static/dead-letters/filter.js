@@ -42,6 +42,9 @@ export async function readFilter(get) {
   return { ...wanted, orderId: orders[0].id };
 }
 
+/** The order's number or ID, as it was typed. */
+export const typedOrder = () => inUrl().get('orderId')?.trim();
+
 export function filterInWords(wanted) {
   const words = [];
   if (wanted.cause) words.push('with the cause “' + CAUSES[wanted.cause] + '”');

@@ -5,7 +5,7 @@ import { causeName, logClues, plural, time } from '../format.js';
 import { keepUpdated, refresh } from '../live.js';
 import { request } from '../session.js';
 import { isUnknown, openDetails, orderLink, retryOf, stateOf, titleOf } from './details.js';
-import { filterInWords, filterKey, readFilter, selectsOpen } from './filter.js';
+import { filterInWords, filterKey, readFilter, selectsOpen, typedOrder } from './filter.js';
 
 const PAGE = 50;
 
@@ -28,7 +28,14 @@ function showEach(parent, prefix, records, create, update) {
 
 const jobInWords = job => `Replay ${job.id} by ${job.request.by} is ${job.summary}.` + (job.waitsFor ? ` Waiting for ${job.waitsFor}.` : '');
 
-const cancelJob = id => request('POST', `/dead-letters/jobs/${id}/cancel`).then(job => announce(jobInWords(job)), showProblem).then(refresh);
+async function explainConflict(id, problem) {
+  if (problem.status !== 409) throw problem;
+  const job = await request('GET', `/dead-letters/jobs/${id}`);
+  throw new Error(`${job.endedBy ? `A colleague (${job.endedBy}) was faster.` : 'It is too late to cancel.'} ${jobInWords(job)}`);
+}
+
+const cancelJob = id => request('POST', `/dead-letters/jobs/${id}/cancel`).catch(problem => explainConflict(id, problem))
+    .then(job => announce(jobInWords(job)), showProblem).then(refresh);
 
 const jobItem = ({ id }) => element('li', '', element('p'), Object.assign(element('progress'), { ariaLabel: 'Replay ' + id }),
     Object.assign(button('Cancel', () => cancelJob(id), 'may-operate'), { ariaLabel: 'Cancel replay ' + id }));
@@ -131,12 +138,20 @@ async function load(get) {
 
 // Bulk actions: each applies only to what its dry run has counted
 
+/** Shows the result of an action that has applied to `done` of the dead letters that the user has confirmed. */
+function showBulkResult(result, done, confirmed) {
+  if (done >= confirmed) return announce(result);
+  const faster = done ? `with ${(confirmed - done).toLocaleString()} of the ${plural(confirmed, 'dead letter')}. ${result}` : 'with all of them, so your request changed nothing.';
+  showProblem(`A colleague or Kabar itself was faster ${faster} The list shows the current state.`);
+}
+
 /** `confirmationOf` gets the dry run's report, the filter in words, and a function that sends the real request. */
 async function confirmBulk(path, confirmationOf) {
+  const orderId = typedOrder();
   const { state, copies, ...others } = await readFilter(lookup => request('GET', lookup));
   const wanted = copies ? { ...others, copies: copies === 'true' } : others;
   const dry = await request('POST', path, { ...wanted, dryRun: true });
-  confirmAction(confirmationOf(dry, filterInWords(wanted), options => request('POST', path, { ...wanted, ...dry.counted, ...options })));
+  confirmAction(confirmationOf(dry, filterInWords({ ...wanted, orderId }), options => request('POST', path, { ...wanted, ...dry.counted, ...options })));
 }
 
 byId('replay-all').addEventListener('click', () => confirmBulk('/dead-letters/replay', (dry, filter, send) => ({
@@ -145,7 +160,7 @@ byId('replay-all').addEventListener('click', () => confirmBulk('/dead-letters/re
       + (dry.notLookedAt ? `, ${dry.notLookedAt.toLocaleString()} exceed the limit of one request.` : '.'),
   refusals: dry.refusals, reason: 'optional', rate: true, label: 'Replay', none: dry.replayed === 0,
   run: ({ reason, perSecond }) => send({ perSecond, reason, limit: dry.matched - dry.notLookedAt }),
-  done: ({ job }) => announce(job ? jobInWords(job) : 'No dead letters were left to replay.'),
+  done: ({ job }) => showBulkResult(job && jobInWords(job), job ? job.letters - job.refused : 0, dry.replayed),
 })).catch(showProblem));
 
 byId('discard-all').addEventListener('click', () => confirmBulk('/dead-letters/discard', (dry, filter, send) => ({
@@ -153,7 +168,7 @@ byId('discard-all').addEventListener('click', () => confirmBulk('/dead-letters/d
   text: `${plural(dry.discarded, 'open dead letter')} ${filter} will be discarded. Their emails will not be sent.`,
   reason: 'required', label: 'Discard', danger: true, none: dry.discarded === 0,
   run: ({ reason }) => send({ reason, limit: dry.discarded }),
-  done: ({ discarded }) => announce(`${plural(discarded, 'dead letter')} discarded.`),
+  done: ({ discarded }) => showBulkResult(`${plural(discarded, 'dead letter')} discarded.`, discarded, dry.discarded),
 })).catch(showProblem));
 
 byId('arrived').addEventListener('click', () => {
@@ -162,7 +177,7 @@ byId('arrived').addEventListener('click', () => {
     title: `It arrived: ${plural(ids.length, 'selected email')}`, reason: 'optional', label: 'It arrived', none: ids.length === 0,
     text: ids.length > 0 ? 'Confirm that the recipient or the provider has each one. Nothing is sent.' : 'First select the emails that are in the provider’s log.',
     run: ({ reason }) => request('POST', '/dead-letters/arrived', { ids, reason }),
-    done: ({ arrived }) => (arrived < ids.length ? showProblem : announce)(`${arrived} of ${plural(ids.length, 'email')} recorded as arrived.`),
+    done: ({ arrived }) => showBulkResult(`${arrived} of ${plural(ids.length, 'email')} recorded as arrived.`, arrived, ids.length),
   });
 });
 

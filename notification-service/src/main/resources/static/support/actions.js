@@ -1,8 +1,9 @@
 // What staff can do with an order or an email. Each change is confirmed, and the server audits every action.
-import { confirmAction } from '../confirm.js';
+import { Overtaken, confirmAction } from '../confirm.js';
 import { announce, byId, notify, showProblem, typedById } from '../dom.js';
 import { plural } from '../format.js';
 import { RequestFailed, request } from '../session.js';
+import { explainRejection, resultOf } from './colleagues.js';
 import { showPreview } from './preview.js';
 import { corrections, emailName } from './words.js';
 
@@ -74,18 +75,21 @@ export function sendAgain(order, email, address = 'optional', action = 'Send aga
   const { mayHaveArrived } = email;
   const toCustomer = address === 'customer' || undefined;
   const text = effectOfSendingAgain(order, email);
+  /** @type {(after: Order, to?: string) => string} */
+  const recipientIn = (after, to) => {
+    const resend = after.emails.find(each => each.id === key);
+    const overtaken = corrections(after) > corrections(order) && !(resend ?? email).redirected && !email.otherRecipient && !email.copyOf;
+    if (overtaken) return `${after.customer}, because the address has just been corrected`;
+    return to ?? resend?.resentTo ?? (email.resentTo || email.otherRecipient || order.customer || 'its recipient');
+  };
   confirmAction({
     title: `${action}: ${emailName(order, email)}`, label: 'Send again', to: email.private || address === 'customer' ? null : address, reason: 'optional', danger: mayHaveArrived,
     text: { optional: text, required: `${text} The address applies to this email only.`, customer: `Kabar sends this email to ${order.customer}, even if the customer already has it.` }[address],
     warning: mayHaveArrived ? 'I accept that the recipient may get it twice' : undefined,
-    run: async ({ reason, to }) => {
-      const after = await postWithAddress(`${pathOf(order, email)}/send-again`, { key, reason, to, toCustomer, acceptDuplicate: mayHaveArrived });
-      const resend = after.emails.find(each => each.id === key);
-      const overtaken = corrections(after) > corrections(order) && !(resend ?? email).redirected && !email.otherRecipient && !email.copyOf;
-      if (overtaken) return `${after.customer}, because the address has just been corrected`;
-      return to ?? resend?.resentTo ?? (email.resentTo || email.otherRecipient || order.customer || 'its recipient');
-    },
-    done: recipient => announce(`The email will be sent again to ${recipient}.`),
+    run: ({ reason, to }) => resultOf(order, email,
+        postWithAddress(`${pathOf(order, email)}/send-again`, { key, reason, to, toCustomer, acceptDuplicate: mayHaveArrived }),
+        after => `The email will be sent again to ${recipientIn(after, to)}.`),
+    done: announce,
   });
 }
 
@@ -105,8 +109,7 @@ export function correctAddress(order, email) {
     title: 'Correct the customer’s address', label: order.dataExpiredAt ? 'Correct' : 'Correct and send', to: 'required', reason: 'optional',
     text: order.dataExpiredAt ? 'Later emails of this order go to this address. Earlier emails are not sent again, because their data has expired.'
         : 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one, unless a copy may have arrived. All later emails go there too.',
-    run: async ({ reason, to }) => {
-      const after = await postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true });
+    run: ({ reason, to }) => resultOf(order, undefined, postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true }), after => {
       if (after.addressReplaced) {
         return `The address was corrected to ${to}, but has been replaced since. The order now has ${after.customer}, so check which address is right.`;
       }
@@ -115,7 +118,7 @@ export function correctAddress(order, email) {
         throw new Error('The order already has this address, so nothing was sent. Check it with the customer. If it is right, ask an operator to send the email again.');
       }
       return `The address was corrected to ${to}.${resendsInWords(after)} Waiting and later emails go to the new address.`;
-    },
+    }),
     done: announce,
   });
 }
@@ -125,9 +128,10 @@ export function confirmArrived(order, email) {
   confirmAction({
     title: `It arrived: ${emailName(order, email)}`, label: 'It arrived', reason: 'optional',
     text: 'Confirm that the recipient or the provider has the email. Nothing is sent.',
-    run: ({ reason }) => request('POST', `${pathOf(order, email)}/arrived`, { reason }),
-    done: (/** @type {Order} */ after) => announce(after.emails.find(each => each.id === email.id)?.situation === 'ARRIVED'
-        ? 'The email is recorded as arrived.' : 'The email is already recorded as sent, so nothing was changed.'),
+    run: ({ reason }) => resultOf(order, email, request('POST', `${pathOf(order, email)}/arrived`, { reason }),
+        after => after.emails.find(each => each.id === email.id)?.situation === 'ARRIVED'
+            ? 'The email is recorded as arrived.' : 'The email is already recorded as sent, so nothing was changed.'),
+    done: announce,
   });
 }
 
@@ -137,8 +141,8 @@ export function markHandled(order, email) {
     title: `Handled: ${emailName(order, email)}`, label: 'Mark as handled', reason: 'optional', danger: true,
     text: `This email did not arrive. Mark it as handled if the recipient has got a new one, or needs none.
         This is final: no later correction of the address sends it.`,
-    run: ({ reason }) => request('POST', `${pathOf(order, email)}/handled`, { reason }),
-    done: () => announce('The email is marked as handled.'),
+    run: ({ reason }) => resultOf(order, email, request('POST', `${pathOf(order, email)}/handled`, { reason }), () => 'The email is marked as handled.'),
+    done: announce,
   });
 }
 
@@ -151,7 +155,10 @@ export function markReportHandled(id, name, handled) {
   confirmAction({
     title: `Handled: ${name}`, label: 'Delete the email', danger: true,
     text: 'This deletes the email permanently, and it is never sent. Do so if the shop has sent a new one to the right address, or if none is needed.',
-    run: () => request('POST', `/rejected-reports/${id}/handled`, {}),
+    run: () => request('POST', `/rejected-reports/${id}/handled`, {}).catch(problem => {
+      if (!(problem instanceof RequestFailed && problem.type?.endsWith('no-such-report'))) throw problem;
+      throw new Overtaken('A colleague or the shop was faster: this entry is no longer open. Your request changed nothing.');
+    }),
     done: () => {
       announce('The email was deleted.');
       handled();
@@ -163,7 +170,7 @@ export function markReportHandled(id, name, handled) {
 export function discard(order, email) {
   confirmAction({
     title: `Discard: ${emailName(order, email)}`, text: 'The email will not be sent.', label: 'Discard', danger: true, reason: 'required',
-    run: ({ reason }) => request('POST', `/waiting-emails/${email.id}/discard`, { reason }),
+    run: ({ reason }) => request('POST', `/waiting-emails/${email.id}/discard`, { reason }).catch(problem => explainRejection(order, email, problem)),
     done: () => announce('The email was discarded.'),
   });
 }

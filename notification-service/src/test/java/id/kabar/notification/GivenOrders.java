@@ -59,7 +59,7 @@ public final class GivenOrders {
 
   private final Map<UUID, GivenRequestedEmail> requested = new ConcurrentHashMap<>();
 
-  private final Map<UUID, List<Map<String, Instant>>> corrections = new ConcurrentHashMap<>();
+  private final Map<UUID, List<Map<String, Object>>> corrections = new ConcurrentHashMap<>();
 
   public GivenOrders() {
     server.start();
@@ -293,9 +293,15 @@ public final class GivenOrders {
 
   /** Shows the order as order-service does after a correction: its events have the new address. */
   public void showsCorrection(UUID order, String address) {
-    corrections
-        .computeIfAbsent(order, _ -> new ArrayList<>())
-        .add(Map.of("correctedAt", Instant.now()));
+    showsCorrection(order, address, Map.of("correctedAt", Instant.now()));
+  }
+
+  public void showsCorrection(UUID order, String address, String operator) {
+    showsCorrection(order, address, Map.of("correctedAt", Instant.now(), "requestedBy", operator));
+  }
+
+  private void showsCorrection(UUID order, String address, Map<String, Object> correction) {
+    corrections.computeIfAbsent(order, _ -> new ArrayList<>()).add(correction);
     events
         .get(order)
         .valueStream()

@@ -114,8 +114,8 @@ class ActionController {
         queries.of(order, List.of()).email(email).isPresent()
             ? order
             : HistorySubject.of(order, orders).aggregateId();
-    arrivals.confirm(aggregate, email, operator.getName(), reason);
-    return histories.afterAction(order, operator);
+    boolean confirmed = arrivals.confirm(aggregate, email, operator.getName(), reason);
+    return histories.afterClosing(order, !confirmed, operator);
   }
 
   @Operation(summary = "Correct an order's address for its unsent and later emails")

@@ -57,8 +57,9 @@ class HandledController {
       Principal operator) {
     String reason = Problems.optionalReason(request == null ? null : request.reason());
     UUID aggregate = HistorySubject.of(order, orders).aggregateId();
-    emails.mark(aggregate, email, operator.getName(), requireNonNullElse(reason, "handled"));
-    return histories.afterAction(order, operator);
+    boolean marked =
+        emails.mark(aggregate, email, operator.getName(), requireNonNullElse(reason, "handled"));
+    return histories.afterClosing(order, !marked, operator);
   }
 
   @Operation(summary = "Delete a rejected email whose recipient is its only error")

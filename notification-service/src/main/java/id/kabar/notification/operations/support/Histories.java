@@ -78,7 +78,11 @@ class Histories {
   }
 
   OrderHistory afterCorrection(UUID subjectId, Made correction, Principal account) {
-    return find(subjectId, false, true, account, correction).orElseThrow();
+    return find(subjectId, false, true, account, correction, null).orElseThrow();
+  }
+
+  OrderHistory afterClosing(UUID subjectId, boolean unchanged, Principal account) {
+    return find(subjectId, false, true, account, null, unchanged).orElseThrow();
   }
 
   /**
@@ -89,7 +93,7 @@ class Histories {
    * @param subjects whether to show the subjects of messages
    */
   Optional<OrderHistory> find(UUID subjectId, boolean full, boolean subjects, Principal account) {
-    return find(subjectId, full, subjects, account, null);
+    return find(subjectId, full, subjects, account, null, null);
   }
 
   private Optional<OrderHistory> find(
@@ -97,7 +101,8 @@ class Histories {
       boolean full,
       boolean subjects,
       Principal account,
-      @Nullable Made correction) {
+      @Nullable Made correction,
+      @Nullable Boolean unchanged) {
     boolean causes = TechnicalCauses.areShownTo(account);
     HistorySubject subject = null;
     OrderActivity activity = OrderActivity.NONE;
@@ -171,7 +176,8 @@ class Histories {
             waits,
             note,
             correction == null ? null : correction.resentIn(order),
-            correction == null ? null : correction.isReplacedIn(order)));
+            correction == null ? null : correction.isReplacedIn(order),
+            unchanged));
   }
 
   private static List<UUID> idsOfMessages(OrderActivity activity) {

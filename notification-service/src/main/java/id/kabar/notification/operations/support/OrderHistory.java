@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     submitted address since the order has had it, whichever request queued them
  * @param addressReplaced only after a correction: whether another correction or an erasure has
  *     already replaced the submitted address; absent if the order could not be read again
+ * @param unchanged only after "arrived" and "handled": whether the email was already closed
  */
 record OrderHistory(
     UUID orderId,
@@ -45,4 +46,5 @@ record OrderHistory(
     List<Wait> waits,
     @Nullable String note,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long resent,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean addressReplaced) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean addressReplaced,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean unchanged) {}

@@ -32,7 +32,7 @@ final class OrderSteps {
             .min(Comparator.naturalOrder())
             .filter(order.createdAt()::isAfter)
             .orElse(order.createdAt());
-    steps.addFirst(new Step(placed, "ORDERED", "ordered", null, null, "Order placed"));
+    steps.addFirst(new Step(placed, "ORDERED", "ordered", null, null, "Order placed", null));
     return steps;
   }
 
@@ -50,7 +50,8 @@ final class OrderSteps {
         text,
         null,
         change.revision() == null ? null : "revision " + change.revision(),
-        "Order " + text);
+        "Order " + text,
+        null);
   }
 
   private static String totals(OrderActivity.Change change, Currency currency) {

@@ -116,7 +116,8 @@ final class Timeline {
         actor + " corrected the address" + suffix(": ", correction.reason()),
         null,
         correction.caller() == null ? null : "token of " + correction.caller(),
-        "Address corrected by " + actor);
+        "Address corrected by " + actor,
+        correction.requestedBy());
   }
 
   private void rejection(RejectedReport report) {
@@ -176,7 +177,8 @@ final class Timeline {
               + suffix(": ", origins.shownReason(id, email.reason())),
           id,
           null,
-          "Sent again" + to + " by " + email.operator());
+          "Sent again" + to + " by " + email.operator(),
+          email.operator());
     } else if (email.copyOf() == null) {
       add(
           email.publishedAt(),
@@ -343,7 +345,8 @@ final class Timeline {
           by + " confirmed that it arrived" + reason,
           action.eventId(),
           null,
-          "Confirmed as arrived by " + by);
+          "Confirmed as arrived by " + by,
+          by);
       return;
     }
     boolean discard = action.action().equals("DISCARD");
@@ -358,10 +361,9 @@ final class Timeline {
         emails.stream()
             .anyMatch(it -> it.wasHandled() && Objects.equals(it.id(), action.eventId()));
     String closedBy = handled ? "Marked as handled by " : "Discarded by ";
+    boolean automatic = action.action().equals("REDRIVE");
     String plain =
-        action.action().equals("REDRIVE")
-            ? "Retried automatically"
-            : (discard ? closedBy : "Sent again by ") + by;
+        automatic ? "Retried automatically" : (discard ? closedBy : "Sent again by ") + by;
     add(
         action.at(),
         "OPERATED",
@@ -372,7 +374,8 @@ final class Timeline {
             + reason,
         action.eventId(),
         null,
-        byResend ? null : plain);
+        byResend ? null : plain,
+        automatic ? null : by);
   }
 
   private void add(
@@ -382,8 +385,19 @@ final class Timeline {
       @Nullable UUID email,
       @Nullable String detail,
       @Nullable String plain) {
+    add(at, step, text, email, detail, plain, null);
+  }
+
+  private void add(
+      @Nullable Instant at,
+      String step,
+      String text,
+      @Nullable UUID email,
+      @Nullable String detail,
+      @Nullable String plain,
+      @Nullable String by) {
     if (at != null) {
-      steps.add(new Step(at, step, text, email, detail, plain));
+      steps.add(new Step(at, step, text, email, detail, plain, by));
     }
   }
 

@@ -4,6 +4,7 @@ import id.kabar.notification.deadletter.DeadLetters;
 import id.kabar.notification.status.EmailFacts;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.stereotype.Component;
 
 /** The discard that support may do: of an email that the provider has rejected or bounced. */
@@ -18,7 +19,9 @@ public class HandledEmails {
     this.deadLetters = deadLetters;
   }
 
-  public void mark(UUID order, UUID emailId, String operator, String reason) {
+  /** Returns false if it was already marked. */
+  public boolean mark(UUID order, UUID emailId, String operator, String reason) {
+    var marked = new AtomicBoolean();
     locked.withoutEvents(
         order,
         emailId,
@@ -27,10 +30,11 @@ public class HandledEmails {
           if (email.canBeHandled()) {
             locked.requireCheckedLedger();
             long id = email.openDeadLetter().orElseThrow().id();
-            deadLetters.discard(List.of(id), operator, reason, null);
+            marked.set(deadLetters.discard(List.of(id), operator, reason, null) > 0);
           } else if (email.discardedRejection().isEmpty()) { // otherwise a colleague was faster
             throw new RedeliveryRejected(Obstacle.NOT_REJECTED, email);
           }
         });
+    return marked.get();
   }
 }

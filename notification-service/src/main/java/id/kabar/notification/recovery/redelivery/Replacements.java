@@ -130,21 +130,24 @@ public class Replacements {
           null,
           emails -> {
             EmailFacts email = LockedEmails.find(emails, requireNonNull(deadLetter.eventId()));
-            if (email.nextActor() == NextActor.PERSON) { // otherwise another request was faster
-              UUID key = requireNonNull(email.stored()).replayId();
-              enqueue(
-                  RedeliveryPolicy.decide(email, intent, null),
-                  new RedeliveryRequest(order, key, null, operator, why),
-                  deadLetter.firstFailedAt());
+            if (email.nextActor() == NextActor.NOBODY) { // another request was faster
+              throw new RedeliveryRejected(Obstacle.ALREADY_SENT_AGAIN);
             }
+            UUID key = requireNonNull(email.stored()).replayId();
+            enqueue(
+                RedeliveryPolicy.decide(email, intent, null),
+                new RedeliveryRequest(order, key, null, operator, why),
+                deadLetter.firstFailedAt());
           });
       return Optional.empty();
     } catch (RedeliveryRejected e) {
-      if (e.obstacle() == Obstacle.LEDGER_BEING_CHECKED) { // no fault of this dead letter
-        throw e;
-      }
       return Optional.of(
-          e.obstacle() == Obstacle.PENDING ? Refusal.BEING_REPLAYED : Refusal.RECIPIENT_UNKNOWN);
+          switch (e.obstacle()) {
+            case LEDGER_BEING_CHECKED -> throw e; // no fault of this dead letter
+            case ALREADY_SENT_AGAIN -> Refusal.NOT_OPEN;
+            case PENDING -> Refusal.BEING_REPLAYED;
+            default -> Refusal.RECIPIENT_UNKNOWN;
+          });
     } catch (OrderLookupFailed e) {
       if (e.isPermanent()) { // a lost order must not stop the other dead letters of a replay
         return Optional.of(Refusal.RECIPIENT_UNKNOWN);

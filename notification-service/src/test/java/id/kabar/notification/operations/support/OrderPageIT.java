@@ -208,8 +208,7 @@ class OrderPageIT extends ServiceWithWebhooks {
 
     browser.click("#act-do");
 
-    browser.shows("#notice", "The email is");
-    assertThat(browser.text("#notice")).contains("already recorded as sent");
+    browser.shows("#notice", "Sent again by operator. Your request changed nothing.");
   }
 
   @Test

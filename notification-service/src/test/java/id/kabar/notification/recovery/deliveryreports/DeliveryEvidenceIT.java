@@ -115,7 +115,8 @@ class DeliveryEvidenceIT extends ServiceWithWebhooks {
         .contains("reached_daily_quota")
         .doesNotContain("BOUNCED");
 
-    assertThat(inParallel(3, () -> replay(event).status())).contains(200).isSubsetOf(200, 409);
+    assertThat(inParallel(3, () -> replay(event).status()))
+        .containsExactlyInAnyOrder(200, 409, 409);
 
     assertThat(deadLetterOf(event)).isEqualTo("RESOLVED NOT_SENT_BY_PROVIDER");
     UUID second = awaitResend(order, event);

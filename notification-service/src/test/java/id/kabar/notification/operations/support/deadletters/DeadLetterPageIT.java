@@ -6,10 +6,14 @@ import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.testservers.Browser;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** The dead-letter page in a browser. */
 @Tag("slow")
@@ -26,12 +31,13 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
 
   @RegisterExtension static final Browser browser = new Browser();
 
+  @Autowired DataSource connections;
+
   @BeforeEach
   void closeEarlierDeadLetters() {
     jdbc.sql("update dead_letter set state = 'DISCARDED', settled_at = now() where state = 'OPEN'")
         .update();
-    jdbc.sql("update replay_job set ended_at = now() - interval '1 h' where ended_at is not null")
-        .update();
+    jdbc.sql("delete from replay_job").update();
   }
 
   @AfterEach
@@ -210,7 +216,7 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     browser.press(Keys.ESCAPE);
     assertThat(browser.text("#act")).contains("Waiting for Kabar’s response");
 
-    operator().post("/dead-letters/" + id + "/discard", Map.of("reason", "a colleague"));
+    jdbc.sql("update dead_letter set state = 'DISCARDED', settled_at = now()").update();
     browser.run("release()");
     browser.shows("#act-problem", "already resolved or discarded");
     assertThat(browser.errors()).singleElement().asString().contains("409");
@@ -220,7 +226,7 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, was discarded", "true, already resolved or discarded"})
+  @CsvSource({"false, was discarded", "true, was faster"})
   void resultAfterBackIsANoticeAndSparesTheNextDialog(boolean fails, String notice) {
     List<Long> ids = rejected(2).stream().map(this::idOf).toList();
     open();
@@ -333,6 +339,135 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     browser.shows("#notice", result);
     assertThat(List.of(added, reopened)).map(this::deadLetterOf).containsOnly("OPEN REJECTED");
     assertThat(get("/dead-letters/" + idOf(reopened)).at("/letter/replays").asInt()).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "discard, discard, Handled",
+    "discard, replay, Replaying",
+    "replay, discard, Handled",
+    "replay, replay, Replaying"
+  })
+  void slowerOfTwoPeopleReadsWhoWasFaster(String action, String faster, String state) {
+    UUID event = rejected();
+    suspendSending();
+    open();
+    holdChanges();
+    browser.click("#letter-%s button".formatted(idOf(event)));
+    browser.click("#letter-" + action);
+    confirm();
+
+    operator().post("/dead-letters/" + idOf(event) + "/" + faster, Map.of("reason", "x"));
+    browser.run("release()");
+
+    browser.shows("#notice", "A colleague (operator) was faster");
+    assertThat(browser.text("#notice")).contains("changed nothing", "“" + state + "”");
+    assertThat(browser.errors()).singleElement().asString().contains("409");
+    browser.shows("#none", "No dead letters match");
+    assertThat(browser.isVisible("dialog")).isFalse();
+    awaitFocusIn("main");
+    post("/waiting-emails/" + event + "/discard", "{\"reason\":\"end of test\"}");
+  }
+
+  @Test
+  void replayAfterAColleaguesThatFailedAgainSaysSo() {
+    UUID event = rejected();
+    open();
+    browser.click("#letter-%s button".formatted(idOf(event)));
+    browser.click("#letter-replay");
+    PROVIDER.answers(422);
+    operator().post("/dead-letters/" + idOf(event) + "/replay", Map.of());
+    awaitDeadLetter(event, "OPEN REJECTED");
+    PROVIDER.reset();
+
+    confirm();
+
+    browser.shows("#notice", "Your request was carried out afterwards.");
+    awaitSent(event);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"#discard-all", "#replay-all", "#arrived"})
+  void slowerBulkActionSaysThatItChangedNothing(String button) {
+    UUID event = button.equals("#arrived") ? UnknownOutcomesIT.recoveredRow(records()) : rejected();
+    eventually().until(() -> deadLetterOf(event).startsWith("OPEN"));
+    open();
+    if (button.equals("#arrived")) {
+      browser.click("#letters input");
+    }
+    browser.click(button);
+    browser.find("#act[open]");
+    holdChanges();
+    confirm();
+
+    operator().post("/dead-letters/" + idOf(event) + "/discard", Map.of("reason", "x"));
+    browser.run("release()");
+
+    browser.shows("#notice", "was faster with all of them, so your request changed nothing.");
+    browser.shows("#none", "No dead letters match");
+    awaitFocusIn("main");
+  }
+
+  @Test
+  void slowerCancellationNamesTheColleague() {
+    rejected();
+    suspendSending();
+    String job = operator().post("/dead-letters/replay", Map.of()).requiredAt("/job/id").asString();
+    open();
+    holdChanges();
+    browser.click("#jobs button");
+
+    operator().post("/dead-letters/jobs/" + job + "/cancel", Map.of());
+    browser.run("release()");
+
+    browser.shows("#notice", "A colleague (operator) was faster.");
+    assertThat(browser.text("#notice")).contains("is cancelled: 1 left open.");
+    assertThat(browser.errors()).singleElement().asString().contains("409");
+    awaitFocusIn("#job-" + job);
+  }
+
+  @Test
+  void replayOfABounceIsRefusedIfAColleagueDiscardsItFirst() throws Exception {
+    UUID event = UUID.randomUUID();
+    paidOrder(event);
+    awaitSent(event);
+    report("g" + event, "bounced", messageOf(event));
+    String replay = "/dead-letters/" + idOf(event) + "/replay";
+    String waiting = "select exists (select from pg_locks where not granted)";
+
+    try (Connection colleague = connections.getConnection();
+        Statement discard = colleague.createStatement();
+        var operators = Executors.newVirtualThreadPerTaskExecutor()) {
+      colleague.setAutoCommit(false);
+      discard.execute(
+          "update dead_letter set state = 'DISCARDED', settled_at = now() where state = 'OPEN'");
+      var response = operators.submit(() -> post(replay, "{\"force\":true,\"reason\":\"x\"}"));
+      eventually().until(() -> one(Boolean.class, waiting));
+      colleague.commit();
+
+      assertThat(response.get().expect(409).text()).contains("replay-not-open");
+    }
+  }
+
+  @Test
+  void focusStaysInADialogWhoseButtonIsDisabledOrHidden() {
+    long id = idOf(rejected());
+    open();
+    browser.click("#letter-%s button".formatted(id));
+    browser.click("#letter-full");
+    browser.shows("#letter-body", OrderPaidRecords.ADDRESS);
+    awaitFocusIn("#letter");
+
+    browser.click("#letter-replay");
+    holdChanges();
+    browser.click("#act-do");
+    awaitFocusIn("#act");
+    jdbc.sql("update dead_letter set state = 'DISCARDED', settled_at = now()").update();
+    browser.run("release()");
+
+    browser.shows("#act-problem", "already resolved or discarded");
+    assertThat(browser.errors()).singleElement().asString().contains("409");
+    awaitFocusIn("#act-do");
   }
 
   @Test
@@ -531,6 +666,8 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
 
     eventually().until(() -> browser.all("#letters tr").size() == 1);
     assertThat(browser.text("#letters .order a")).isEqualTo("INV/" + order);
+    browser.click("#discard-all");
+    browser.shows("#act-text", "1 open dead letter of order INV/" + order + " will");
   }
 
   @Test
@@ -590,6 +727,17 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
           return send(url, options);
         };
         """);
+  }
+
+  private static void confirm() {
+    browser.run("document.getElementById('act-reason').value = 'called'");
+    browser.click("#act-do");
+  }
+
+  private static void awaitFocusIn(String css) {
+    String focused =
+        "(it => it.checkVisibility() && !it.disabled && !!it.closest('%s'))(document.activeElement)";
+    eventually().until(() -> browser.is(focused.formatted(css)));
   }
 
   private static void beginToDiscard(long id) {
