@@ -18,6 +18,9 @@ public final class PortOffsets {
   /** Stacks at multiples of this never share a port, even if they are not running now. */
   private static final int STEP = 2_000;
 
+  /** Browsers and Node.js reject it. The Fetch standard's other bad ports are below the stack's. */
+  private static final int BAD_PORT = 10_080;
+
   private PortOffsets() {}
 
   /** Returns the option that keeps another stack clear of this one and of all ports in use. */
@@ -30,6 +33,7 @@ public final class PortOffsets {
   static OptionalInt beside(int offset, IntPredicate isFree) {
     Set<Integer> reserved = portsAt(offset);
     return IntStream.iterate(STEP, other -> other <= MAXIMUM, other -> other + STEP)
+        .filter(other -> !portsAt(other).contains(BAD_PORT))
         .filter(other -> Collections.disjoint(reserved, portsAt(other)))
         .filter(other -> portsAt(other).stream().allMatch(isFree::test))
         .findFirst();

@@ -24,7 +24,7 @@ class PortOffsetsTest {
   @Test
   void suggestedStacksShareNoPortWithEachOther() {
     Set<Integer> used = new HashSet<>(portsAt(0));
-    for (int stack = 1; stack <= 20; stack++) {
+    for (int stack = 2; stack <= 20; stack++) {
       int suggested = PortOffsets.beside(0, port -> !used.contains(port)).orElseThrow();
 
       assertThat(suggested).isEqualTo(2_000 * stack);
@@ -35,6 +35,15 @@ class PortOffsetsTest {
 
   @Test
   void skipsAnOffsetWhosePortIsInUse() {
-    assertThat(PortOffsets.beside(0, port -> port != 10_080)).hasValue(4_000);
+    assertThat(PortOffsets.beside(0, port -> port != 12_080)).hasValue(6_000);
+  }
+
+  /** The other bad ports of the Fetch standard are below 6698. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 700, 2_000, 4_000, 40_000})
+  void suggestsNoPortThatBrowsersBlock(int given) {
+    int suggested = PortOffsets.beside(given, _ -> true).orElseThrow();
+
+    assertThat(portsAt(suggested)).doesNotContain(10_080).allMatch(port -> port > 6_697);
   }
 }
