@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ResourceLock(Resources.SYSTEM_OUT)
 class EmailTest {
@@ -57,6 +59,31 @@ class EmailTest {
           .asString()
           .endsWith("},\"kind\":\"low-stock\",\"locale\":\"pt\"}")
           .doesNotContain("AA==");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"preview", "preview --kind=receipt", "test --to=me@example.com"})
+  void requestWithAMessageHasNoTemplate(String command) throws IOException {
+    Path file =
+        Files.writeString(
+            data.resolve("request.json"),
+            "{\"key\": \"k\", \"to\": \"ani@example.com\", \"message\": {\"mime\": \"AA==\"}}");
+    try (var deployment = new FakeDeployment("{}")) {
+      CommandRun run = deployment.kabar(("email " + command + " " + file).split(" ", 4));
+
+      assertThat(run.code()).isEqualTo(2);
+      assertThat(run.errors()).contains("has no template");
+      assertThat(deployment.requests()).isEmpty();
+    }
+  }
+
+  @Test
+  void dataOfAKindMayHaveAFieldNamedMessage() throws IOException {
+    Path file = Files.writeString(data.resolve("data.json"), "{\"message\": {\"text\": \"Hi\"}}");
+    try (var deployment = new FakeDeployment("{\"text\": \"Hi\"}")) {
+      assertThat(deployment.kabar("email", "preview", "contact", file.toString()).output())
+          .contains("Hi");
     }
   }
 
