@@ -154,4 +154,4 @@ COPY --from=jars --chown=10001:10001 /kabar/lib/ lib/
 HEALTHCHECK NONE
 USER 10001:10001
 ENTRYPOINT ["java", "@java.options", "-XX:TieredStopAtLevel=1", "-Duser.language=en", "-Duser.country=US", "-Dkabar.checkout=/app", \
-  "-Dlogback.configurationFile=id/kabar/localstack/command/logback.xml", "-cp", "lib/*", "id.kabar.cli.Kabar"]
+  "--enable-native-access=ALL-UNNAMED", "-Dlogback.configurationFile=id/kabar/localstack/command/logback.xml", "-cp", "lib/*", "id.kabar.cli.Kabar"]

@@ -148,7 +148,10 @@ before_java() {
   fi
   if requests_help "$@"; then
     if ! is_built "$jar"; then
-      print_commands
+      case " $* " in
+        *' -h '* | *' --help '*) print_commands ;;
+        *) sed -n 's|.*<revision>\(.*\)</revision>.*|kabar \1 (not built)|p' "$checkout/pom.xml" ;;
+      esac
       exit
     fi
     KABAR_BUILD=no

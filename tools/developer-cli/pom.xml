@@ -78,6 +78,24 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-dependency-plugin</artifactId>
 			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<environmentVariables>
+						<TZ>Europe/Berlin</TZ> <!-- in UTC, a test cannot tell whether a printed time is local -->
+					</environmentVariables>
+				</configuration>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-failsafe-plugin</artifactId>
+				<configuration>
+					<environmentVariables>
+						<TZ>Europe/Berlin</TZ> <!-- in UTC, a test cannot tell whether a printed time is local -->
+					</environmentVariables>
+				</configuration>
+			</plugin>
 		</plugins>
 	</build>
 </project>

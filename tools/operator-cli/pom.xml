@@ -54,5 +54,16 @@
 				<targetPath>id/kabar/operatorcli/emails/built-in</targetPath>
 			</resource>
 		</resources>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<environmentVariables>
+						<TZ>Europe/Berlin</TZ> <!-- in UTC, a test cannot tell whether a printed time is local -->
+					</environmentVariables>
+				</configuration>
+			</plugin>
+		</plugins>
 	</build>
 </project>

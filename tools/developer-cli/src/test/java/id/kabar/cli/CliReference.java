@@ -29,7 +29,14 @@ final class CliReference {
       use it with other deployments.
 
       A time is a duration before now (`2h`), `yesterday`, a date (`2026-12-18`), a local time (`'2026-12-18 21:00'`) or a time with
-      an offset (`2026-12-18T21:00:00+07:00`).
+      an offset (`2026-12-18T21:00:00+07:00`). A local time in the hour that repeats at the end of daylight saving time means its first occurrence.
+
+      Every printed time is valid input. Lists show this machine's local time, and add the offset in a repeated hour. They omit fractions
+      of a second, so `--since` with a listed time includes all rows that show this time, and `--until` excludes them.
+
+      Text output shows control characters as escapes, such as `\\n`. `--json` has the original values and times.
+
+      If its output cannot be written, a command finishes its work and then exits with an error. Only `logs -f` and `topic -f` stop early.
       """
           .formatted(REGENERATE);
 

@@ -1,5 +1,6 @@
 package id.kabar.cli;
 
+import id.kabar.oneserver.cli.EntryPoint;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,17 @@ record CommandRun(int code, String output, String errors) {
 
   static CommandRun kabar(Map<String, String> environment, String... words) {
     return of((IntSupplier) () -> Kabar.commandLine(environment).execute(words));
+  }
+
+  /** Runs a command as its process does, with a standard output that rejects every write. */
+  static CommandRun withoutOutput(Path data, String... words) {
+    return of(
+        (IntSupplier)
+            () -> {
+              System.out.close();
+              return EntryPoint.run(
+                  Kabar.commandLine(Map.of("KABAR_DATA", data.toString())), words);
+            });
   }
 
   /** What is printed while something runs. */

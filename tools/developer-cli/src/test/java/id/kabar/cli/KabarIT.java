@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -129,6 +130,12 @@ class KabarIT {
         .contains("key o-1", "{\"to\":\"***@example.com\"}");
     assertThat(kabar("topic", "order.paid", "--full").output())
         .contains("{\"to\":\"andi@example.com\"}");
+  }
+
+  @Test
+  @Timeout(30)
+  void topicStopsFollowingIfItsOutputCannotBeWritten() {
+    assertThat(CommandRun.withoutOutput(stack.home(), "topic", "order.paid", "-f").code()).isOne();
   }
 
   @Test

@@ -59,7 +59,7 @@ class KabarScriptIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--help", "up --help", "chaos -h", "bench -- --help", "--version"})
+  @ValueSource(strings = {"--help", "up --help", "chaos -h", "bench -- --help", "-V -h"})
   void helpIsGivenWithoutABuild(String question) throws Exception {
     Path checkout = checkout("fresh");
 
@@ -67,6 +67,34 @@ class KabarScriptIT {
 
     assertThat(help.output()).contains("Start all services", "./kabar up").doesNotContain(BUILD);
     assertThat(help.code()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--version", "-V", "backup --version"})
+  void versionIsGivenWithoutABuild(String question) throws Exception {
+    Path checkout = checkout("fresh");
+    Files.writeString(checkout.resolve("pom.xml"), "\t\t<revision>1.2.3</revision>\n");
+
+    assertThat(run(checkout, Map.of(), "./kabar " + question))
+        .isEqualTo(new Run(0, "kabar 1.2.3 (not built)\n"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"logs -f", "logs order-service -f"})
+  void followerOfAQuietLogEndsWithItsReader(String command) throws Exception {
+    Path checkout = checkout("built");
+    takeBuilt(checkout);
+    Path logs = Files.createDirectories(checkout.resolve("stack/logs"));
+    Files.writeString(logs.resolve("order-service.log"), "a\u001b[2J\n");
+
+    Run run =
+        run(
+            checkout,
+            Map.of(),
+            "{ timeout 30 ./kabar --data stack %s; echo exit $? >&2; } | head -n 1"
+                .formatted(command));
+
+    assertThat(run.output()).contains("a\\u001B[2J\n", "exit 1\n").doesNotContain("WARNING");
   }
 
   @Test

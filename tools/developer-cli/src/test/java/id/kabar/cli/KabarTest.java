@@ -85,6 +85,25 @@ class KabarTest {
     assertThat(result.output()).contains("\"running\" : false");
   }
 
+  @ParameterizedTest
+  @CsvSource({"key create shop, 1", "--help, 1", "--version, 1", "status --json, 3"})
+  void commandFailsIfItsOutputCannotBeWritten(String command, int code) {
+    CommandRun result = CommandRun.withoutOutput(data, command.split(" ", -1));
+
+    assertThat(result.code()).isEqualTo(code);
+    assertThat(result.errors()).contains("output could not be written");
+  }
+
+  @Test
+  void commandFinishesItsWorkWithoutItsOutput() {
+    Path folder = data.resolve("templates");
+
+    CommandRun result = CommandRun.withoutOutput(data, "email", "export", folder.toString());
+
+    assertThat(result.code()).isOne();
+    assertThat(folder).isNotEmptyDirectory();
+  }
+
   @Test
   void logsOfAnUnknownServiceNameThoseThereAre() {
     CommandRun result = kabar("logs", "relay");

@@ -1,5 +1,6 @@
 package id.kabar.oneserver;
 
+import id.kabar.operatorcli.output.ChildOutput;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -17,13 +18,8 @@ interface Compose {
   static Compose docker() {
     return (folder, input, output, arguments) -> {
       try {
-        return folder
-            .composeProcess(arguments)
-            .redirectInput(input)
-            .redirectOutput(output)
-            .redirectError(Redirect.INHERIT)
-            .start()
-            .waitFor();
+        return ChildOutput.run(
+            folder.composeProcess(arguments).redirectInput(input).redirectOutput(output));
       } catch (IOException e) {
         throw new ServerFailed(
             "Cannot run docker: %s. Install it, or add its folder to PATH."

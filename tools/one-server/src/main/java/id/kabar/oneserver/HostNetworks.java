@@ -37,7 +37,7 @@ record HostNetworks(String routes, String networks, String pools) {
       return Programs.run(Path.of("/"), List.of("sh", "-c", script), Duration.ofSeconds(30))
           .output();
     } catch (ServerFailed e) {
-      Terminal.error("warning: %s", e.getMessage());
+      Terminal.error("warning: %s", Terminal.lines(e.getMessage()));
       return "";
     }
   }

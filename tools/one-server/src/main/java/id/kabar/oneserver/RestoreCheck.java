@@ -1,6 +1,7 @@
 package id.kabar.oneserver;
 
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.output.Times;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ public final class RestoreCheck {
     containers.restore(backup, release, work, false);
     return "The backup of %s (Kabar %s) restores. Orders: %s."
         .formatted(
-            backup.manifest().createdAt().truncatedTo(ChronoUnit.SECONDS),
+            Times.exact(backup.manifest().createdAt().truncatedTo(ChronoUnit.SECONDS)),
             backup.manifest().version(),
             containers.query(Database.ORDERS, "select count(*) from public.orders"));
   }
@@ -80,7 +81,7 @@ public final class RestoreCheck {
     } catch (IOException | ServerFailed e) {
       Terminal.error(
           "warning: %s Delete any containers, volumes and temporary folders named kabar-check*; they may hold customer data.",
-          e.getMessage());
+          Terminal.lines(e.getMessage()));
     }
   }
 }

@@ -76,7 +76,7 @@ public final class ServerBackup {
     } catch (ServerFailed e) {
       Terminal.error(
           "warning: the backup is complete, but its time was not recorded, so the alert for overdue backups does not count it. %s",
-          e.getMessage());
+          Terminal.lines(e.getMessage()));
     }
   }
 

@@ -3,6 +3,7 @@ package id.kabar.oneserver;
 import id.kabar.oneserver.Backups.Occasion;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.output.Times;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +72,8 @@ public final class ServerRestore {
   /** What the owner is asked to confirm. */
   public String plan() {
     String source =
-        "the backup of %s (Kabar %s)".formatted(backedUpAt(), backup.manifest().version());
+        "the backup of %s (Kabar %s)"
+            .formatted(Times.exact(backedUpAt()), backup.manifest().version());
     String lost =
         "HTTP reports and pauses since the backup are lost. So is a waiting resend of an email that had been sent or discarded. Kabar recovers only what the shop's table has kept.";
     return isNew()
@@ -108,7 +110,7 @@ public final class ServerRestore {
         showKeptFiles();
       }
       Optional<String> advice = checkSettings();
-      advice.ifPresent(text -> Terminal.caution("%s", text));
+      advice.ifPresent(Terminal::caution);
       Files.deleteIfExists(backups.pauseMarker());
       new HostSetup(folder, compose.networks()).restore();
       boolean otherRelease = !folder.release().equals(release);
@@ -121,7 +123,7 @@ public final class ServerRestore {
       Files.delete(backups.restoreMarker());
       restored.run();
       start(otherRelease);
-      advice.ifPresent(text -> Terminal.caution("%s", text)); // the build's output has buried it
+      advice.ifPresent(Terminal::caution); // the build's output has buried it
     } catch (IOException e) {
       throw backups.failure(e);
     }
@@ -179,7 +181,10 @@ public final class ServerRestore {
     return !shopRestored && !Release.isNewer("0.5.0", backup.manifest().version());
   }
 
-  /** No pause in the backup has this operator, not even that of an earlier restore. */
+  /**
+   * No pause in the backup has this operator, not even that of an earlier restore. It is stored and
+   * compared, so its time is not local.
+   */
   private String pausedBy() {
     return "the restore of " + backedUpAt();
   }

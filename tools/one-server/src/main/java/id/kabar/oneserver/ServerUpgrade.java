@@ -52,7 +52,7 @@ public final class ServerUpgrade {
       rejectDowngrade(current, release);
       Optional<String> advice =
           new SettingsCheck(containers, current.version()).require("Nothing was changed.");
-      advice.ifPresent(text -> Terminal.caution("%s", text));
+      advice.ifPresent(Terminal::caution);
       Path saved = prepare(release);
       boolean repeated =
           current.version().equals(release.version()) && Files.exists(backups.upgradeMarker());
@@ -62,7 +62,7 @@ public final class ServerUpgrade {
       String back = Files.readString(backups.upgradeMarker());
       activate(release, back);
       Files.delete(backups.upgradeMarker());
-      advice.ifPresent(text -> Terminal.caution("%s", text)); // the build's output has buried it
+      advice.ifPresent(Terminal::caution); // the build's output has buried it
       return back;
     } catch (IOException e) {
       throw backups.failure(e);

@@ -1,16 +1,22 @@
 package id.kabar.operatorcli;
 
 import id.kabar.operatorcli.deployment.NotRunning;
+import id.kabar.operatorcli.output.Escapes;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.request.PointInTime;
 import id.kabar.serviceclient.ServerFailed;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 
@@ -48,7 +54,9 @@ public final class RootCommand {
         .version(version)
         .mixinStandardHelpOptions(true)
         .scopeType(ScopeType.INHERIT);
+    IParameterExceptionHandler usage = kabar.getParameterExceptionHandler();
     return kabar
+        .setParameterExceptionHandler((problem, typed) -> explain(problem, typed, usage))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(Instant.class, new PointInTime(Clock.system(ZoneId.systemDefault())))
         .registerConverter(UUID.class, RootCommand::id)
@@ -64,16 +72,34 @@ public final class RootCommand {
     }
   }
 
-  // Errors that a user can fix get one line. Any other is a bug and keeps its stack trace.
-  private static int explain(Exception problem) throws Exception {
-    int code =
-        switch (problem) {
-          case NotRunning _ -> NotRunning.EXIT_CODE;
-          case IllegalArgumentException _ -> CommandLine.ExitCode.USAGE;
-          case ServerFailed _ -> CommandLine.ExitCode.SOFTWARE;
-          default -> throw problem;
-        };
+  /** picocli's own handler would print an argument's control characters. */
+  private static int explain(
+      ParameterException problem, String[] typed, IParameterExceptionHandler usage)
+      throws Exception {
+    if (Stream.of(typed).allMatch(word -> word.equals(Escapes.line(word)))) {
+      return usage.handleParseException(problem, typed);
+    }
     Terminal.error("%s", problem.getMessage());
+    return CommandLine.ExitCode.USAGE;
+  }
+
+  // Errors that a user can fix get one line. Any other is a bug and keeps its stack trace.
+  private static int explain(Exception problem) {
+    return switch (problem) {
+      case NotRunning _ -> report(problem, NotRunning.EXIT_CODE);
+      case IllegalArgumentException _ -> report(problem, CommandLine.ExitCode.USAGE);
+      case ServerFailed _ -> report(problem, CommandLine.ExitCode.SOFTWARE);
+      default -> {
+        var trace = new StringWriter();
+        problem.printStackTrace(new PrintWriter(trace));
+        Terminal.note("%s", Terminal.lines(trace.toString().stripTrailing()));
+        yield CommandLine.ExitCode.SOFTWARE;
+      }
+    };
+  }
+
+  private static int report(Exception problem, int code) {
+    Terminal.error(String.valueOf(problem.getMessage()));
     return code;
   }
 }

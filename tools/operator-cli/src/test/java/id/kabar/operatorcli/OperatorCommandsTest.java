@@ -93,11 +93,11 @@ class OperatorCommandsTest {
           {"gate":"OPEN","manual":"FORCED","verifyingLedger":true} | Sending is suspended until the ledger is verified, which requires Kafka.
           {"gate":"SHUT","manual":"PAUSED","manualBy":"dewi","manualReason":"they\u202Emove"} | Sending is paused by dewi: they\\u202Emove
           {"gate":"OPEN","manual":"FORCED","manualBy":"dewi","manualReason":"it works"} | Sending is forced by dewi: it works
-          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: the provider is unavailable.
-          {"gate":"PROBE","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T12:00:00Z: probing the provider with one email.
-          {"gate":"SHUT","manual":"AUTOMATIC","reason":"THROTTLED","since":"2026-11-30T12:00:00Z","throttledMillis":4100} | Sending is suspended since 2026-11-30T12:00:00Z: the provider's rate quota is exceeded; the next call is in 4 s.
-          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","givingUp":true,"since":"2026-11-30T12:00:00Z"} | The provider has been unavailable since 2026-11-30T12:00:00Z, longer than notification.outage.dead-letter-after. Waiting emails become dead letters and are sent automatically when it recovers.
-          {"gate":"SHUT","manual":"AUTOMATIC","reason":"REFUSED","since":"2026-11-30T12:00:00Z","refusal":"credentials refused with 401; check email.http.credentials"} | Sending is suspended since 2026-11-30T12:00:00Z: credentials refused with 401; check email.http.credentials. Sending resumes automatically once this is fixed.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T13:00:00+01:00: the provider is unavailable.
+          {"gate":"PROBE","manual":"AUTOMATIC","reason":"OUTAGE","since":"2026-11-30T12:00:00Z"} | Sending is suspended since 2026-11-30T13:00:00+01:00: probing the provider with one email.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"THROTTLED","since":"2026-11-30T12:00:00Z","throttledMillis":4100} | Sending is suspended since 2026-11-30T13:00:00+01:00: the provider's rate quota is exceeded; the next call is in 4 s.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"OUTAGE","givingUp":true,"since":"2026-11-30T12:00:00Z"} | The provider has been unavailable since 2026-11-30T13:00:00+01:00, longer than notification.outage.dead-letter-after. Waiting emails become dead letters and are sent automatically when it recovers.
+          {"gate":"SHUT","manual":"AUTOMATIC","reason":"REFUSED","since":"2026-11-30T12:00:00Z","refusal":"credentials refused with 401; check email.http.credentials"} | Sending is suspended since 2026-11-30T13:00:00+01:00: credentials refused with 401; check email.http.credentials. Sending resumes automatically once this is fixed.
           {"gate":"OPEN","waiting":3,"pending":{"emails":3,"oldestMillis":4200}} | Sending is active. / Waiting emails: 3; the oldest has waited 4 s.
           {"gate":"OPEN","waiting":0,"oldestMillis":0,"pending":{"emails":5,"oldestMillis":93000}} | Sending is active. / Waiting emails: 5; the oldest has waited 93 s.
           """)
@@ -118,7 +118,7 @@ class OperatorCommandsTest {
     assertThat(table.lines().map(line -> line.strip().replaceAll(" {2,}", "|")))
         .contains(
             "ID|STATE|CAUSE|LAST FAILED|KIND|ORDER OR KEY",
-            "7|-|REJECTED|2026-11-30 12:00:00|-|o-1");
+            "7|-|REJECTED|2026-11-30 13:00:00|-|o-1");
     assertThat(table).contains("--after 7");
   }
 
@@ -149,7 +149,7 @@ class OperatorCommandsTest {
         .contains(
             "Message-ID: <e-1@shop.example>",
             "together with the recipient",
-            "Time of its row: 2026-11-30T11:59:58Z");
+            "Time of its row: 2026-11-30T12:59:58+01:00");
   }
 
   @Test
@@ -297,10 +297,10 @@ class OperatorCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "dead-letters discard --all, 2026-03-14T10:15:00Z",
-    "dead-letters replay --all, 2026-03-14T10:15:00Z",
-    "dead-letters arrived --all, 2026-03-14T10:15:00Z",
-    "notifications discard --kind=low-stock, 2026-03-14T09:00:00.000001Z"
+    "dead-letters discard --all, 2026-03-14T11:15:00+01:00",
+    "dead-letters replay --all, 2026-03-14T11:15:00+01:00",
+    "dead-letters arrived --all, 2026-03-14T11:15:00+01:00",
+    "notifications discard --kind=low-stock, 2026-03-14T10:00:00.000001+01:00"
   })
   void dryRunPrintsTheOptionThatExcludesLaterEmails(String command, String until)
       throws IOException {

@@ -91,7 +91,7 @@ public final class Check implements Callable<Integer> {
   public Integer call() throws IOException {
     if (history != null) {
       Verdict verdict = HistoryCheck.judge(History.read(history));
-      Terminal.info(verdict.toString().stripTrailing());
+      Terminal.printLines(verdict.toString().stripTrailing());
       return verdict.isCleanAndAtRest() ? 0 : 1;
     }
     try (LocalDeployment deployment = on.localDeployment()) {
@@ -122,7 +122,7 @@ public final class Check implements Callable<Integer> {
           if (missing.isEmpty()) {
             missing = missingEffects(verdict.figures(), operator);
           }
-          Terminal.info(verdict.toString().stripTrailing());
+          Terminal.printLines(verdict.toString().stripTrailing());
           if (!missing.isEmpty()) {
             Terminal.error("%s.", String.join("; ", missing));
           }

@@ -82,7 +82,7 @@ public final class Stub {
   @Command(description = "Print the stub's counts per idempotency key as JSON lines.")
   void deliveries(@Mixin LocalDeploymentOption on) {
     try (LocalDeployment deployment = on.localDeployment()) {
-      Terminal.info(String.join("\n", Sources.keyCounts(deployment.url(Service.EMAIL_STUB))));
+      Terminal.printLines(String.join("\n", Sources.keyCounts(deployment.url(Service.EMAIL_STUB))));
     }
   }
 

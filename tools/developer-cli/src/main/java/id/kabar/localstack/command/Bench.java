@@ -2,6 +2,7 @@ package id.kabar.localstack.command;
 
 import id.kabar.localstack.Checkout;
 import id.kabar.localstack.servers.Java;
+import id.kabar.operatorcli.output.ChildOutput;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +43,6 @@ final class Bench implements Callable<Integer> {
                 target.resolve("benchmarks.jar") + ":" + target + "/lib/*",
                 "id.kabar.benchmarks.Benchmarks"));
     command.addAll(options);
-    return new ProcessBuilder(command).inheritIO().start().waitFor();
+    return ChildOutput.run(new ProcessBuilder(command).inheritIO());
   }
 }

@@ -225,7 +225,7 @@ public final class LocalCli implements GlobalOptions {
     try {
       ClassRecording.createCaches(recordings);
     } catch (CompletionException e) {
-      Terminal.caution("%s%nKabar also starts without this cache.", e.getMessage());
+      Terminal.caution("%s%nKabar also starts without this cache.", Terminal.lines(e.getMessage()));
     }
   }
 

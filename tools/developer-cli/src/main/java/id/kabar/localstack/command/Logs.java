@@ -47,7 +47,7 @@ final class Logs implements Callable<Integer> {
   private int lines = 50;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException {
     if (lines < 0) {
       throw new IllegalArgumentException("--lines must be 0 or more, not %s.".formatted(lines));
     }
@@ -56,7 +56,7 @@ final class Logs implements Callable<Integer> {
   }
 
   private int printMerged(LocalStack stack) throws IOException {
-    var logs = new MergedLogs(stack.folder(), System.out::println);
+    var logs = new MergedLogs(stack.folder(), Terminal::printLines);
     if (logs.isEmpty()) {
       LocalCli.requireRunning(stack); // throws unless the services are about to start
     }
@@ -65,27 +65,32 @@ final class Logs implements Callable<Integer> {
       Terminal.error(
           "The stack in %s is stopped; these lines are from an earlier run.", stack.home());
     }
-    while (follow && !System.out.checkError()) { // an error means that a pipe's reader has exited
+    while (follow && OutputReader.isPresent()) {
       Polling.pause(POLL);
       logs.printNew();
     }
-    return 0;
+    return follow ? 1 : 0;
   }
 
-  private int print(LocalStack stack, InstanceName instance)
-      throws IOException, InterruptedException {
+  private int print(LocalStack stack, InstanceName instance) throws IOException {
     Path log = stack.folder().log(instance);
     if (!Files.exists(log)) {
       throw new ServerFailed("%s has no log yet: %s does not exist.".formatted(instance, log));
     }
-    String last = Integer.toString(lines);
-    if (follow) {
-      Process tail =
-          new ProcessBuilder("tail", "-n", last, "-F", log.toString()).inheritIO().start();
-      Runtime.getRuntime().addShutdownHook(new Thread(tail::destroy)); // it would go on for ever
-      return tail.waitFor();
+    if (!follow) {
+      String last = Programs.output("tail", "-n", Integer.toString(lines), log.toString());
+      Terminal.printLines(last.stripTrailing());
+      return 0;
     }
-    Terminal.info(Programs.output("tail", "-n", last, log.toString()).stripTrailing());
-    return 0;
+    var reader = new LogReader(log);
+    reader.seekToLast(lines);
+    do {
+      for (String line = reader.nextLine(); line != null; line = reader.nextLine()) {
+        Terminal.printLines(line);
+      }
+      Polling.pause(POLL);
+      reader.refresh();
+    } while (OutputReader.isPresent());
+    return 1;
   }
 }

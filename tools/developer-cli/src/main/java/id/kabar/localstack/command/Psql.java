@@ -140,7 +140,7 @@ final class Psql implements Callable<Integer> {
       }
       return true;
     } catch (SQLException e) {
-      Terminal.error("%s", e.getMessage());
+      Terminal.error("%s", Terminal.lines(e.getMessage()));
       return false;
     }
   }

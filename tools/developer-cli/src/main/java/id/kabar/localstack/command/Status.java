@@ -32,7 +32,6 @@ import picocli.CommandLine.Help.Ansi.Style;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
     name = "status",
@@ -106,7 +105,7 @@ final class Status implements Callable<Integer> {
             .map(each -> status(each.getKey(), each.getValue()))
             .toList();
     if (json) {
-      printJson(
+      Terminal.json(
           new StackStatus(
               Platform.LOCAL.toString(),
               stack.home().toString(),
@@ -174,12 +173,12 @@ final class Status implements Callable<Integer> {
 
   private int show(StackStatus status, String summary) {
     if (json) {
-      printJson(status);
+      Terminal.json(status);
     } else {
       Table table = new Table("NAME", "HEALTH");
       status.instances().forEach(each -> table.row(each.name(), styled(each.health())));
       table.print();
-      Terminal.info("%n%s", summary);
+      Terminal.info("\n" + summary);
     }
     return exitCode(status.instances());
   }
@@ -188,11 +187,7 @@ final class Status implements Callable<Integer> {
     return all.stream().allMatch(each -> each.health() == Health.UP) ? 0 : NotRunning.EXIT_CODE;
   }
 
-  private static void printJson(StackStatus status) {
-    Terminal.info(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(status));
-  }
-
-  private static String styled(Health health) {
+  private static Terminal.Text styled(Health health) {
     Style style =
         switch (health) {
           case UP -> Style.fg_green;

@@ -9,6 +9,7 @@ import static java.util.stream.Collectors.joining;
 import id.kabar.localstack.TopicReader;
 import id.kabar.localstack.deployment.LocalDeployment;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.output.Times;
 import id.kabar.serviceclient.Polling;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "topic", description = "Print a topic's records with email addresses masked.")
-final class Topic implements Runnable {
+final class Topic implements Callable<Integer> {
 
   private static final Pattern ADDRESS =
       Pattern.compile("[^\\s\"<>,:;@\\\\]+@([^\\s\"<>,:;@\\\\]+)");
@@ -55,7 +57,7 @@ final class Topic implements Runnable {
   private boolean follow;
 
   @Override
-  public void run() {
+  public Integer call() {
     try (LocalDeployment deployment = on.preferringLocalStack();
         TopicReader topics = new TopicReader(deployment.kafka())) {
       Map<TopicPartition, Long> next = topics.ends();
@@ -74,8 +76,9 @@ final class Topic implements Runnable {
         if (follow && records.isEmpty()) {
           Polling.pause(Duration.ofMillis(500));
         }
-      } while (follow);
+      } while (follow && OutputReader.isPresent());
     }
+    return follow ? 1 : 0;
   }
 
   private void print(ConsumerRecord<String, String> record) {
@@ -103,7 +106,7 @@ final class Topic implements Runnable {
       return Long.toString(value.getLong());
     }
     if (name.equals(ORIGIN + "timestamp") && value.remaining() == Long.BYTES) {
-      return Instant.ofEpochMilli(value.getLong()).toString();
+      return Times.exact(Instant.ofEpochMilli(value.getLong()));
     }
     return UTF_8.decode(value).toString();
   }

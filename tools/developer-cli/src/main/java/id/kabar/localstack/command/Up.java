@@ -179,18 +179,18 @@ public final class Up implements Callable<Integer> {
     boolean paused = outbox.path("paused").isObject();
     if (paused) {
       Terminal.caution(
+          "%s. Resume it with `./kabar outbox resume`.",
           sentence(
               outbox,
-              "The outbox was paused at {paused/since} by {paused/operator} ({paused/reason}). Resume it with `./kabar outbox resume`."));
+              "The outbox was paused at {paused/since} by {paused/operator} ({paused/reason})"));
     }
     JsonNode provider = deployment.operator(OperatorApi.NOTIFICATION_SERVICE).get("/provider");
     boolean byOperator = text(provider, "manual").equals("PAUSED");
     boolean throttled = !byOperator && provider.path("throttledMillis").asLong(0) > 0;
     if (byOperator || throttled) {
       Terminal.caution(
-          "%s%s",
-          Notifications.state(provider),
-          byOperator ? ". Resume it with `./kabar notifications resume --reason TEXT`." : "");
+          byOperator ? "%s. Resume it with `./kabar notifications resume --reason TEXT`." : "%s",
+          Notifications.state(provider));
     }
     return paused || byOperator || throttled;
   }

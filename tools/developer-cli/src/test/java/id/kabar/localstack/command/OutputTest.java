@@ -71,7 +71,7 @@ class OutputTest {
             "ce_id=abcd",
             "kafka_dlt-original-offset=256",
             "kafka_dlt-original-partition=2",
-            "kafka_dlt-original-timestamp=1970-01-01T00:00:01Z");
+            "kafka_dlt-original-timestamp=1970-01-01T01:00:01+01:00");
   }
 
   @Test

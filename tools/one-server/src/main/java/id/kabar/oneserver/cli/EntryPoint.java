@@ -30,7 +30,7 @@ public final class EntryPoint {
         new TargetGuard(SharedOptions.of(kabar.getCommandSpec()), execution));
   }
 
-  /** Runs the process's only command, and returns its exit code. */
+  /** Runs the process's only command to its end, and fails it if its output was lost. */
   public static int run(CommandLine kabar, String[] args) {
     if (isArchiving()) {
       loadCommonClasses();
@@ -41,7 +41,13 @@ public final class EntryPoint {
           Terminal.suggestCommandsWith(StackOptions.typedIn(arguments));
           return strategy.execute(arguments);
         });
-    return kabar.execute(args);
+    int code = kabar.execute(args);
+    if (System.out.checkError()) {
+      Terminal.error(
+          "The output could not be written, because its pipe is closed or its disk is full. The command has not undone any change.");
+      return code == 0 ? CommandLine.ExitCode.SOFTWARE : code;
+    }
+    return code;
   }
 
   /** Whether this is the run of {@code --help} whose classes the script kabar archives. */

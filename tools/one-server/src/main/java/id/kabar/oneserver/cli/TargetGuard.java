@@ -30,7 +30,7 @@ final class TargetGuard implements IExecutionStrategy {
     CommandLine command = arguments.asCommandLineList().getLast();
     Optional<String> rejection = serverFolder(command).or(() -> remoteTarget(command));
     if (rejection.isPresent()) {
-      Terminal.error("%s", rejection.get());
+      Terminal.error(rejection.get());
       return CommandLine.ExitCode.USAGE;
     }
     return next.execute(arguments);

@@ -24,7 +24,6 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
     name = "init",
@@ -148,7 +147,7 @@ public final class Init implements Runnable {
             "http://127.0.0.1:" + addresses.orders(),
             "http://127.0.0.1:" + addresses.operators());
     if (json) {
-      Terminal.info("%s", JsonMapper.shared().valueToTree(created).toPrettyString());
+      Terminal.json(created);
     } else {
       print(created, folder.release());
     }

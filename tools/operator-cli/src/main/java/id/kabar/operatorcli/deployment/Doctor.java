@@ -3,7 +3,6 @@ package id.kabar.operatorcli.deployment;
 import static java.util.Comparator.comparingInt;
 import static java.util.function.Predicate.not;
 
-import id.kabar.operatorcli.output.JsonText;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
@@ -64,9 +63,10 @@ public final class Doctor implements Callable<Integer> {
     try (Deployment deployment = on.deployment()) {
       Optional<BackupStatus> backups = deployment.backups();
       // First, because a full disk causes the services' errors.
-      backups.ifPresent(status -> findings.addAll(shown("server", status.assess())));
+      backups.ifPresent(
+          status -> findings.addAll(shown("server", withSuggestions(status.assess()))));
       if (deployment.freeDataBytes().filter(free -> free < BackupStatus.FULL).isPresent()) {
-        findings.addAll(shown("server", List.of(DATA_DISK_FULL)));
+        findings.addAll(shown("server", withSuggestions(List.of(DATA_DISK_FULL))));
       }
       for (OperatorApi service : SERVICES) {
         findings.addAll(shown(service.label(), examine(deployment, service, backups.isPresent())));
@@ -74,12 +74,26 @@ public final class Doctor implements Callable<Integer> {
     }
     Report report = new Report(count(findings, "ERROR"), count(findings, "WARNING"), findings);
     if (json) {
-      Terminal.info(JsonText.of(report));
+      Terminal.json(report);
     } else {
       printSummary(findings);
       Terminal.title("Errors: %s, warnings: %s.", report.errors(), report.warnings());
     }
     return report.errors() > 0 || (strict && report.warnings() > 0) ? 1 : 0;
+  }
+
+  /** Only for the command's own findings; those of a service may quote other text. */
+  private static List<Finding> withSuggestions(List<Finding> findings) {
+    return findings.stream()
+        .map(
+            it ->
+                new Finding(
+                    it.service(),
+                    it.check(),
+                    it.severity(),
+                    it.message(),
+                    it.fix() == null ? null : Terminal.withSuggestions(it.fix())))
+        .toList();
   }
 
   private List<Finding> shown(String title, List<Finding> findings) {
@@ -190,7 +204,7 @@ public final class Doctor implements Callable<Integer> {
         finding.check(),
         finding.message());
     if (finding.fix() != null) {
-      Terminal.info("           Fix: %s", finding.fix());
+      Terminal.info("           Fix: %s", Terminal.lines(finding.fix()));
     }
   }
 }

@@ -51,15 +51,16 @@ public final class DeadLetterList {
           Table.text(letter, "id"),
           Table.text(letter, "state"),
           Table.text(letter, "cause"),
-          Table.cell(letter, "lastFailedAt"),
+          Table.localTime(letter, "lastFailedAt"),
           shortened(Table.text(letter, "kind"), 17),
           shortened(Table.text(letter, subject), 36));
     }
     Iterator<String> lines = table.lines().iterator();
-    Terminal.title(lines.next());
+    Terminal.title("%s", lines.next());
     for (JsonNode letter : letters) {
-      Terminal.info(lines.next());
+      Terminal.info("%s", lines.next());
       Terminal.info(
+          "%s",
           shortened(
               "    "
                   + letter.path("customer").stringValue("Unknown recipient")

@@ -352,6 +352,7 @@ public final class DeadLetters implements Callable<Integer> {
         Map.of("force", true, "reason", reason),
         deadLetter ->
             Terminal.info(
+                "%s",
                 text(deadLetter, "state").equals("OPEN")
                     ? sentence(deadLetter, "Dead letter {id} is still open: {detail}")
                     : sentence(deadLetter, "Dead letter {id} is queued for sending.")));
@@ -366,7 +367,7 @@ public final class DeadLetters implements Callable<Integer> {
       }
       String waits = text(job, "waitsFor");
       if (job.hasNonNull("waitsFor") && !waits.equals(shown)) {
-        System.err.printf("Replay %s is waiting for %s.%n", id, waits); // stdout may be JSON
+        Terminal.note("Replay %s is waiting for %s.", id, waits);
       }
       shown = waits;
       Polling.pause(Duration.ofMillis(300));

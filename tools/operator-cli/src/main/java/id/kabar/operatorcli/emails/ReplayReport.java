@@ -18,7 +18,7 @@ final class ReplayReport {
    * @param job the latest state of its job, if it has one
    */
   static void print(JsonNode report, JsonNode job) {
-    Terminal.info(result(report, job));
+    Terminal.info("%s", result(report, job));
     printCounts("Forced despite %s: %s.", report.path("forced"));
     printCounts("Skipped because of %s: %s.", report.path("refusals"));
     if (!report.path("refused").isEmpty()) {

@@ -12,7 +12,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(name = "key", description = "Create API keys for the orders API.")
 public final class Key {
@@ -51,7 +50,7 @@ public final class Key {
     ApiKey key = ApiKey.generate(name, scopes, new SecureRandom());
     if (json) {
       var created = new Created(name, key.secret(), key.hash(), scopes, key.settings());
-      Terminal.info("%s", JsonMapper.shared().valueToTree(created).toPrettyString());
+      Terminal.json(created);
       return;
     }
     Terminal.title("API key for %s. Store it now; it cannot be shown again:", name);

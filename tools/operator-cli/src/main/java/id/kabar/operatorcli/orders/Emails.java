@@ -93,7 +93,7 @@ public final class Emails implements Runnable {
 
   private static void printFound(JsonNode found) {
     String matches = Matches.describe(found).strip();
-    Terminal.info("%s", matches.isEmpty() ? "No order or email matches." : matches);
+    Terminal.printLines(matches.isEmpty() ? "No order or email matches." : matches);
     if (!found.path("partialAddresses").asBoolean(false)) {
       Terminal.info("Only whole addresses were compared.");
     }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.output.Times;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.serviceclient.ServerFailed;
 import id.kabar.serviceclient.ServiceClient;
@@ -237,7 +238,7 @@ public final class Erase implements Callable<Integer> {
 
   private static void printTopics(JsonNode notifications) {
     for (var topic : notifications.path("keptInTopicsUntil").properties()) {
-      String until = "until " + topic.getValue().asString();
+      String until = "until " + Times.exact(topic.getValue().asString());
       Terminal.info(
           "  Kafka, %s: %s",
           topic.getKey(),

@@ -2,6 +2,7 @@ package id.kabar.operatorcli.orders;
 
 import static java.util.stream.Collectors.joining;
 
+import id.kabar.operatorcli.output.Escapes;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServiceClient;
 import java.util.Locale;
@@ -66,7 +67,7 @@ record ErasurePreview(JsonNode response) {
         Terminal.plural(response.required("orders").asLong(), "order"),
         Terminal.plural(response.required("emails").asLong(), "requested email"));
     if (hasFormer()) {
-      Terminal.caution("%s", list(FORMER, response.path("former")));
+      Terminal.caution("%s", Terminal.lines(list(FORMER, response.path("former"))));
       if (scope.isChosen()) {
         Terminal.info(scope.formerOnly ? "They would be kept." : "They would be erased too.");
       } else {
@@ -84,7 +85,7 @@ record ErasurePreview(JsonNode response) {
 
   private static void printUnfinished(JsonNode response, int limit) {
     if (!response.path("unfinished").isEmpty()) {
-      Terminal.caution("%s", list(UNFINISHED, response.path("unfinished"), limit));
+      Terminal.caution("%s", Terminal.lines(list(UNFINISHED, response.path("unfinished"), limit)));
     }
   }
 
@@ -103,6 +104,7 @@ record ErasurePreview(JsonNode response) {
         .valueStream()
         .limit(limit)
         .map(ErasurePreview::describe)
+        .map(Escapes::line)
         .collect(joining("\n  ", heading + "\n  ", end));
   }
 

@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.DeploymentOption;
-import id.kabar.operatorcli.output.JsonText;
+import id.kabar.operatorcli.output.Escapes;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class Export implements Callable<Integer> {
       compressed.finish();
       print(new GZIPInputStream(Channels.newInputStream(file.position(0))));
       if (System.out.checkError()) {
-        throw new IOException("standard output is closed or its disk is full");
+        return 1; // without a summary; the entry point names the cause
       }
       summarize(counts);
       return 0;
@@ -66,7 +66,7 @@ public final class Export implements Callable<Integer> {
     var out = new OutputStreamWriter(System.out, UTF_8);
     char[] part = new char[8192];
     for (int length = in.read(part); length >= 0; length = in.read(part)) {
-      out.write(JsonText.escaped(new String(part, 0, length)));
+      out.write(Escapes.lines(new String(part, 0, length)));
     }
     out.flush();
   }

@@ -21,7 +21,7 @@ final class FoundList {
       Table.of(found.path("orders")).print();
     }
     if (!emails.isEmpty()) {
-      Terminal.title("%sRequested emails", found.path("orders").isEmpty() ? "" : "\n");
+      Terminal.title((found.path("orders").isEmpty() ? "" : "\n") + "Requested emails");
       printEmails(emails);
     }
     rejected.forEach(report -> Terminal.caution("%s", RejectedReports.describe(report)));
@@ -42,7 +42,7 @@ final class FoundList {
               + (latest.path("needsAttention").asBoolean(false) ? " (needs attention)" : ""));
     }
     List<String> lines = table.lines();
-    Terminal.title(lines.getFirst());
+    Terminal.title("%s", lines.getFirst());
     for (int i = 0; i < emails.size(); i++) {
       Terminal.info("%s%n    %s", lines.get(i + 1), identify(emails.get(i)));
     }

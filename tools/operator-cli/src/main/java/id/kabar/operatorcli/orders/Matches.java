@@ -4,8 +4,10 @@ import static id.kabar.operatorcli.output.Table.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import id.kabar.operatorcli.output.Escapes;
 import id.kabar.operatorcli.output.Table;
 import java.net.URLEncoder;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Describes what the support page's search finds. No command acts on these matches. */
@@ -32,17 +34,24 @@ final class Matches {
   }
 
   private static String section(String heading, JsonNode matches) {
-    String lines = matches.valueStream().map(Matches::line).collect(joining("\n"));
+    String lines =
+        matches
+            .valueStream()
+            .flatMap(match -> Stream.of(name(match), "    " + latest(match)))
+            .map(Escapes::line)
+            .collect(joining("\n"));
     return lines.isEmpty() ? "" : "\n" + heading + "\n" + lines;
   }
 
-  private static String line(JsonNode match) {
+  private static String name(JsonNode match) {
+    return match.hasNonNull("key")
+        ? FoundList.identify(match)
+        : Table.sentence(match, "{id}  order {orderNumber}");
+  }
+
+  private static String latest(JsonNode match) {
     JsonNode latest = match.path(match.hasNonNull("key") ? "latest" : "mostUrgent");
-    return (match.hasNonNull("key")
-            ? FoundList.identify(match)
-            : Table.sentence(match, "{id}  order {orderNumber}"))
-        + "\n    "
-        + Table.localTime(match, "at")
+    return Table.localTime(match, "at")
         + "  "
         + latest.path("recipient").stringValueOpt().orElse(text(match, "recipient"))
         + Emails.origin(latest)

@@ -165,7 +165,7 @@ public final class Order implements Runnable {
     if (request.email == null && search.namesOrder(order)) {
       Terminal.good("Resent the receipt.");
       if (!search.namesakes().isEmpty()) {
-        Terminal.caution("%s", OrderSearch.adviceOnKey(search.namesakes()));
+        Terminal.caution("%s", Terminal.lines(OrderSearch.adviceOnKey(search.namesakes())));
       }
     } else {
       Terminal.good("Resent the %s.", Table.sentence(resent, OrderHistory.emailName(resent)));

@@ -24,7 +24,7 @@ final class OrderHistory {
   }
 
   private void printHistory(JsonNode order) {
-    Terminal.title(Table.sentence(order, titleOf(order)));
+    Terminal.title("%s", Table.sentence(order, titleOf(order)));
     if (order.hasNonNull("dataExpiredAt") && !order.hasNonNull("key")) {
       Terminal.caution(
           "The customer's data expired on %s. Later emails need an address: use --correct-address.",

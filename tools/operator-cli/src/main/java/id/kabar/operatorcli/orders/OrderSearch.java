@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import id.kabar.operatorcli.output.CutOff;
+import id.kabar.operatorcli.output.Escapes;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServerFailed;
@@ -136,7 +137,10 @@ final class OrderSearch {
               .formatted(
                   sharesReference() ? "reference" : "key",
                   query,
-                  emails.stream().map(OrderSearch::describe).collect(joining("\n"))));
+                  emails.stream()
+                      .map(OrderSearch::describe)
+                      .map(Escapes::line)
+                      .collect(joining("\n"))));
     }
     if (emails.size() == 1) {
       return "/orders/" + text(emails.getFirst(), "id");
@@ -172,12 +176,16 @@ final class OrderSearch {
   }
 
   private static String describeRejected(JsonNode reports) {
-    return reports.valueStream().map(RejectedReports::describe).collect(joining("\n"));
+    return reports
+        .valueStream()
+        .map(RejectedReports::describe)
+        .map(Escapes::line)
+        .collect(joining("\n"));
   }
 
   static String adviceOnKey(List<JsonNode> emails) {
     return "This number is also the key or reference of a requested email. To select that email, add --key or use its id:\n"
-        + emails.stream().map(OrderSearch::describe).collect(joining("\n"));
+        + emails.stream().map(OrderSearch::describe).map(Escapes::line).collect(joining("\n"));
   }
 
   static String describe(JsonNode email) {

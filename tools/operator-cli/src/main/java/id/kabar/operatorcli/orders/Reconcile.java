@@ -3,7 +3,9 @@ package id.kabar.operatorcli.orders;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.CutOff;
+import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
+import id.kabar.operatorcli.output.Times;
 import id.kabar.operatorcli.request.OperatorCall;
 import id.kabar.operatorcli.request.PointInTime;
 import id.kabar.serviceclient.ServiceClient;
@@ -86,8 +88,8 @@ public final class Reconcile implements Callable<Integer> {
     JsonNode balance = report.required("balance");
     Terminal.title(
         "Events from %s to %s",
-        balance.path("from").stringValue("the oldest retained"),
-        balance.path("to").stringValue("the last run"));
+        Times.exact(balance.path("from").stringValue("the oldest retained")),
+        Times.exact(balance.path("to").stringValue("the last run")));
     Terminal.info("%9s  expected", balance.path("expected"));
     Terminal.info("%9s  sent", balance.path("sent"));
     Terminal.info(
@@ -110,7 +112,8 @@ public final class Reconcile implements Callable<Integer> {
         rejected.path("open").asString("unknown"));
     Terminal.info(
         "Reconciled since %s; last run: %s",
-        report.path("coveredFrom").asString(), report.path("lastRunAt").stringValue("none"));
+        Table.text(report, "coveredFrom"),
+        Times.exact(report.path("lastRunAt").stringValue("none")));
     for (JsonNode event : report.path("missingEvents")) {
       Terminal.caution(
           "Missing: event %s; see `kabar order %s`",
@@ -120,6 +123,7 @@ public final class Reconcile implements Callable<Integer> {
     report
         .at("/ledger/lastRewindAt")
         .stringValueOpt()
+        .map(Times::exact)
         .ifPresent(
             at ->
                 Terminal.caution(
@@ -136,7 +140,7 @@ public final class Reconcile implements Callable<Integer> {
     if (report.hasNonNull("gap")) {
       Terminal.error(
           "Events from %s to %s expired before they were reconciled, so emails of that period may be missing. Compare its orders with the provider's log, and check later events with --from.",
-          report.at("/gap/from").asString(), report.at("/gap/to").asString());
+          Table.text(report, "gap/from"), Table.text(report, "gap/to"));
     }
     if (report.at("/shopOutbox/failed").asLong(0) > 0) {
       new ShopBacklog(report.path("shopOutbox")).printRows();

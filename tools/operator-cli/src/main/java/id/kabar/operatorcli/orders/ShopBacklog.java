@@ -26,8 +26,7 @@ public record ShopBacklog(JsonNode json) {
         && !json.hasNonNull("problem")) { // or the table may yet have them
       faults.add(
           "A restore may have lost reports from %s to %s that Kabar cannot check, such as those over HTTP. Have the shop report that period again, then run `kabar reconcile --accept-restore`."
-              .formatted(
-                  json.at("/unchecked/from").asString(), json.at("/unchecked/to").asString()));
+              .formatted(Table.text(json, "unchecked/from"), Table.text(json, "unchecked/to")));
     }
     if (json.isNull()) {
       faults.add(

@@ -18,7 +18,7 @@ final class OutboxReport {
   private OutboxReport() {}
 
   static void print(JsonNode outbox) {
-    Terminal.info(sentence(outbox, result(outbox)));
+    Terminal.info("%s", sentence(outbox, result(outbox)));
     if (outbox.path("parked").asLong(0) > 0) {
       Terminal.info(sentence(outbox, "Parked events: {parked}. `kabar outbox parked` lists them."));
     }

@@ -1,18 +1,15 @@
 package id.kabar.operatorcli.output;
 
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Help.Ansi.Style;
 import tools.jackson.databind.JsonNode;
 
 /** Rows under headings. A column is as wide as its widest value; numbers stand to the right. */
@@ -21,23 +18,21 @@ public final class Table {
   private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
   private static final Pattern NUMBER = Pattern.compile("-|[-+]?\\d[\\d.,:]*( [a-zA-Z]+)?");
 
-  /** In UTC; a table has room for its seconds. */
-  private static final Pattern TIME =
-      Pattern.compile("^(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)\\S*Z$");
-
-  private static final DateTimeFormatter LOCAL_TIME =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
-          .withZone(ZoneId.systemDefault());
+  /** The fields that the services use for times. A key, for example, may merely look like one. */
+  private static final Pattern TIME_FIELD =
+      Pattern.compile(
+          "(.*/)?(at|since|until|from|to|oldest|newest)|.+(At|Since|Until|From|Before)");
 
   private final List<List<String>> rows = new ArrayList<>();
 
   public Table(String... headings) {
-    rows.add(List.of(headings));
+    row((Object[]) headings);
   }
 
   /** Escapes the values as {@link Terminal} would, so that their widths are right. */
   public Table row(@Nullable Object... values) {
-    rows.add(Arrays.stream(values).map(it -> JsonText.escaped(Objects.toString(it, "-"))).toList());
+    rows.add(
+        Arrays.stream(values).map(it -> it == null ? "-" : Terminal.shown(it).toString()).toList());
     return this;
   }
 
@@ -60,20 +55,19 @@ public final class Table {
     return table;
   }
 
-  /** A field as a table shows it. */
-  public static String cell(JsonNode object, String field) {
-    return TIME.matcher(text(object, field)).replaceFirst("$1 $2");
+  private static String cell(JsonNode object, String field) {
+    return TIME_FIELD.matcher(field).matches() ? localTime(object, field) : text(object, field);
   }
 
-  /** A field with an instant, in this machine's time zone. */
+  /** A field with an instant, as a list shows it. */
   public static String localTime(JsonNode object, String field) {
-    return LOCAL_TIME.format(Instant.parse(text(object, field)));
+    return Times.brief(text(object, field));
   }
 
   public void print() {
     List<String> lines = lines();
-    Terminal.title(lines.getFirst());
-    lines.stream().skip(1).forEach(Terminal::info);
+    Terminal.print(System.out, Terminal.colored(Style.bold, lines.getFirst()));
+    lines.stream().skip(1).forEach(line -> Terminal.print(System.out, line));
     if (lines.size() == 1) {
       Terminal.info("(none)");
     }
@@ -122,15 +116,20 @@ public final class Table {
         Terminal.title("%n%s", name);
         Table.of(value).print();
       } else if (!value.isNull() && (value.isValueNode() || value.isEmpty())) {
-        Terminal.info("%-26s %s", name, value.isValueNode() ? value.asString() : "(none)");
+        Terminal.info(
+            "%-26s %s", name, value.isValueNode() ? textOf(field.getKey(), value) : "(none)");
       }
     }
   }
 
-  /** A field of a response; {@code request/by} is a field of a field. */
+  /** A field of a response, with a time in local time; {@code request/by} is a nested field. */
   public static String text(JsonNode response, String field) {
     JsonNode value = response.at("/" + field);
-    return value.isMissingNode() || value.isNull() ? "-" : value.asString();
+    return value.isMissingNode() || value.isNull() ? "-" : textOf(field, value);
+  }
+
+  private static String textOf(String field, JsonNode value) {
+    return TIME_FIELD.matcher(field).matches() ? Times.exact(value.asString()) : value.asString();
   }
 
   /** Fills a template, in which {@code {state}} stands for a field of the response. */

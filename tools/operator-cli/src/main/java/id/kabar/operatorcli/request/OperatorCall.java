@@ -8,7 +8,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import id.kabar.operatorcli.deployment.Deployment;
 import id.kabar.operatorcli.deployment.DeploymentOption;
 import id.kabar.operatorcli.deployment.OperatorApi;
-import id.kabar.operatorcli.output.JsonText;
 import id.kabar.operatorcli.output.Table;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.ServiceClient;
@@ -62,7 +61,7 @@ public final class OperatorCall extends DeploymentOption {
 
   public void print(JsonNode response, Consumer<JsonNode> asText) {
     if (json) {
-      Terminal.info(JsonText.of(response));
+      Terminal.json(response);
     } else {
       asText.accept(response);
     }

@@ -35,7 +35,7 @@ public record PointInTime(Clock clock) implements ITypeConverter<Instant> {
           .optionalStart()
           .appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, true)
           .optionalEnd()
-          .appendPattern("[ ][XXX][XX][X]")
+          .appendPattern("[ ][XXXXX][XX][X]")
           .toFormatter(Locale.ROOT);
 
   @Override

@@ -85,7 +85,7 @@ class ReconcileTest {
 
       assertThat(result.code()).isOne();
       assertThat(result.toString())
-          .contains("from 2026-12-03T00:00:00Z to 2026-12-05T00:00:00Z expired")
+          .contains("from 2026-12-03T01:00:00+01:00 to 2026-12-05T01:00:00+01:00 expired")
           .doesNotContain("No event is missing", "--wait");
     }
   }

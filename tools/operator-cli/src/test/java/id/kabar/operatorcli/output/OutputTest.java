@@ -21,6 +21,6 @@ class OutputTest {
 
   @Test
   void outputThatGoesToNoTerminalHasNoColours() {
-    assertThat(Terminal.styled(Style.fg_red, "plain")).isEqualTo("plain");
+    assertThat(Terminal.styled(Style.fg_red, "plain")).hasToString("plain");
   }
 }
