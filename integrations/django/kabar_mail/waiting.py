@@ -1,4 +1,4 @@
-"""Notices that Kabar does not read kabar_outbox."""
+"""Notices that Kabar does not read kabar_outbox, or does not send the emails that it has read."""
 
 import logging
 import math
@@ -9,11 +9,25 @@ from django.db import connections, transaction
 
 from . import conf
 
-OVERDUE = "select count(*) from kabar_outbox where status = 'waiting' and type = 'email' and created_at < "
-FIVE_MINUTES_AGO = {
-    "postgresql": "statement_timestamp() - interval '5' minute",
-    "mysql": "utc_timestamp(6) - interval '5' minute",
-    "sqlite": "datetime('now', '-5 minutes')",
+OVERDUE = "select count(*) from kabar_outbox where status = 'waiting' and type = 'email' and created_at < {limit}"
+# Whether three late emails follow the newest row with an outcome. Fewer may be greylisted, or late repeats.
+# A table without outcomes proves nothing. No index has them, so only the ends of the table are searched for one.
+STALLED = """
+    select count(*) - count(outcome) = 3 and (
+        (select count(outcome) from (select outcome from kabar_outbox order by id limit 10000) head) > 0
+        or (select count(outcome) from (select outcome from kabar_outbox order by id desc limit 10000) tail) > 0
+    ) as stalled
+    from (
+        select outcome from kabar_outbox
+        where outcome is not null
+            or status = 'done' and type = 'email' and coalesce(error, '') <> 'erased' and created_at < {limit}
+        order by id desc limit 3
+    ) newest
+"""
+MINUTES_AGO = {
+    "postgresql": "statement_timestamp() - interval '{}' minute",
+    "mysql": "utc_timestamp(6) - interval '{}' minute",
+    "sqlite": "datetime('now', '-{} minutes')",
 }
 HIDDEN = "select row_security_active('kabar_outbox') and not exists (select from kabar_outbox)"
 INTERVAL_SECONDS = 300
@@ -25,7 +39,7 @@ _next_check = -math.inf
 
 
 def problem() -> str | None:
-    """Returns None only if the table was read, and no email in it has waited for more than five minutes."""
+    """Returns None only if the table was read, and shows neither overdue rows nor stalled sending."""
     alias = conf.database()
     table = f"kabar_outbox of the database {alias!r}"
     try:
@@ -35,16 +49,24 @@ def problem() -> str | None:
                 cursor.execute(HIDDEN)
                 if cursor.fetchone()[0]:
                     return f"Failed to check for waiting emails in {table}: row-level security may hide its rows."
-            cursor.execute(OVERDUE + FIVE_MINUTES_AGO[connection.vendor])
-            [count] = cursor.fetchone()
+            minutes_ago = MINUTES_AGO[connection.vendor].format
+            cursor.execute(OVERDUE.format(limit=minutes_ago(5)))
+            if count := cursor.fetchone()[0]:
+                return (
+                    f"{count} {'email has' if count == 1 else 'emails have'} waited for more than five minutes in "
+                    f"{table}. Run `kabar doctor`, and check that ORDERS_SHOP_OUTBOX_URL names this database."
+                )
+            cursor.execute("select * from kabar_outbox where 1 = 0")
+            if any(column[0] == "outcome" for column in cursor.description):
+                cursor.execute(STALLED.format(limit=minutes_ago(15)))
+                if cursor.fetchone()[0]:
+                    return (
+                        f"At least three emails in {table} have no outcome after 15 minutes, nor has any later row. "
+                        "Kabar is paused, behind or down; run `kabar doctor`."
+                    )
     except Exception as cause:
         return f"Failed to check for waiting emails in {table}: {cause}"
-    if not count:
-        return None
-    return (
-        f"{count} {'email has' if count == 1 else 'emails have'} waited for more than five minutes in {table}. "
-        "Run `kabar doctor`, and check that ORDERS_SHOP_OUTBOX_URL names this database."
-    )
+    return None
 
 
 def check_after_commit() -> None:

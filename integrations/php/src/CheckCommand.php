@@ -10,7 +10,7 @@ use Symfony\Component\Console\Input\InputInterface;
 use Symfony\Component\Console\Output\OutputInterface;
 
 /** @internal The command for monitoring, in both Artisan and Symfony's console. */
-#[AsCommand('kabar:check', 'Fail if an email has waited five minutes for Kabar, or if kabar_outbox cannot be read')]
+#[AsCommand('kabar:check', 'Fail if Kabar does not take or send the emails, or if kabar_outbox cannot be read')]
 final class CheckCommand extends Command
 {
     public function __construct(private readonly Monitor $monitor)

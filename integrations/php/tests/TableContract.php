@@ -58,6 +58,29 @@ trait TableContract
         });
     }
 
+    public function testThreeLateEmailsAfterTheNewestOutcomeFailTheCommand(): void
+    {
+        foreach (['sent late late late', 'paid late order expired late recent'] as $history) {
+            $this->withHistory($history, function (): void {
+                $this->assertCheck(1, 'paused, behind or down');
+                $this->withoutColumn('outcome', fn () => $this->assertCheck(0, 'No email has waited'));
+            });
+        }
+    }
+
+    public function testCommandPassesWithoutThatEvidence(): void
+    {
+        $histories = [
+            'late late late',
+            'late sent late late',
+            'sent late late recent erased order',
+            'sent late late late paid',
+        ];
+        foreach ($histories as $history) {
+            $this->withHistory($history, fn () => $this->assertCheck(0, 'No email has waited'));
+        }
+    }
+
     public function testStatusFollowsTheRow(): void
     {
         $this->withRow(function (Closure $update, int $reference): void {
@@ -131,6 +154,31 @@ trait TableContract
         } finally {
             $this->pdo()->exec("delete from kabar_outbox where id >= $id");
         }
+    }
+
+    /** Appends done rows, oldest first. */
+    private function withHistory(string $names, Closure $test): void
+    {
+        $this->withRow(function () use ($names, $test): void {
+            $rows = [
+                'sent' => ['email', null, 'sent ID', 16],
+                'paid' => ['payment', null, 'sent ID', 1],
+                'late' => ['email', null, null, 16],
+                'recent' => ['email', null, null, 14],
+                'expired' => ['email', 'expired', null, 16],
+                'erased' => ['email', 'erased', null, 16],
+                'order' => ['order', null, null, 16],
+            ];
+            $zone = $this->pdo()->getAttribute(PDO::ATTR_DRIVER_NAME) === 'pgsql' ? 'Z' : '';
+            $insert = $this->pdo()->prepare(
+                "insert into kabar_outbox (status, type, error, outcome, created_at) values ('done', ?, ?, ?, ?)",
+            );
+            foreach (explode(' ', $names) as $name) {
+                [$type, $error, $outcome, $minutes] = $rows[$name];
+                $insert->execute([$type, $error, $outcome, gmdate('Y-m-d H:i:s', time() - 60 * $minutes) . $zone]);
+            }
+            $test();
+        });
     }
 
     private function withoutColumn(string $column, Closure $test): void

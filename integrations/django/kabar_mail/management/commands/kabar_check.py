@@ -7,7 +7,7 @@ from kabar_mail.apps import check_table
 
 
 class Command(BaseCommand):
-    help = "Fails if an email has waited for Kabar for more than five minutes, or if kabar_outbox cannot be read."
+    help = "Fails if Kabar does not take or does not send the emails, or if kabar_outbox cannot be read."
     requires_system_checks = ()
 
     def handle(self, *_: object, **__: object) -> str:

@@ -104,6 +104,8 @@ class InstallationIT {
           .hasMessageContaining("Set spring.mail.host");
       assertThat(shop.fields("to")).containsExactly(ANI);
       assertThat(shop.health("mail")).startsWith("UP");
+      shop.context.getBean(WaitingEmails.class).check();
+      assertThat(shop.health("kabar")).startsWith("UP");
     }
   }
 

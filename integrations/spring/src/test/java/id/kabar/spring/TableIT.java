@@ -350,6 +350,55 @@ class TableIT {
     assertThat(shop.health("kabar")).startsWith("UP");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "sent late late late, 'WAITING .*paused, behind or down.*'",
+    "paid late order expired late recent, 'WAITING .*paused, behind or down.*'",
+    "late late late, UP .*",
+    "late sent late late, UP .*",
+    "sent late late recent erased order, UP .*",
+    "sent late late late paid, UP .*"
+  })
+  void reportsThreeLateEmailsAfterTheNewestOutcome(String history, String health) {
+    var rows =
+        Map.of(
+            "sent", "'email', null, 'sent 01', now() - interval '16 minutes'",
+            "paid", "'payment', null, 'sent 01', now()",
+            "late", "'email', null, null, now() - interval '16 minutes'",
+            "recent", "'email', null, null, now() - interval '14 minutes'",
+            "expired", "'email', 'expired', null, now() - interval '16 minutes'",
+            "erased", "'email', 'erased', null, now() - interval '16 minutes'",
+            "order", "'order', null, null, now() - interval '16 minutes'");
+    for (String name : history.split(" ", -1)) {
+      sql.execute(
+          "insert into kabar_outbox (status, type, error, outcome, created_at) values ('done', %s)"
+              .formatted(rows.get(name)));
+    }
+
+    checkWaiting(shop);
+    assertThat(shop.health("kabar")).matches(health);
+
+    sql.execute("alter table kabar_outbox drop outcome");
+    checkWaiting(shop);
+    assertThat(shop.health("kabar")).startsWith("UP");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 20_000})
+  void findsAnOutcomeAtEitherEndOfALargeTable(int row) {
+    sql.update(
+        """
+        insert into kabar_outbox (status, type, created_at, outcome)
+        select 'done', 'email', '2020-01-01', case when n = ? then 'sent 01' end
+        from generate_series(1, 20003) n
+        """,
+        row);
+
+    checkWaiting(shop);
+
+    assertThat(shop.health("kabar")).contains("paused, behind or down");
+  }
+
   @Test
   void checksEachTenantOfARoutingDataSource() throws Exception {
     sql.execute("create schema tea");

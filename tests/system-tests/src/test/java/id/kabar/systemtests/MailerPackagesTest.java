@@ -51,6 +51,24 @@ class MailerPackagesTest {
         .isEqualTo(read("integrations/spring/src/main/resources/id/kabar/spring/schema/" + script));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "django/kabar_mail/waiting.py",
+    "php/src/Monitor.php",
+    "spring/src/main/java/id/kabar/spring/WaitingEmails.java"
+  })
+  void detectsStalledSendingWithTheDocumentedQuery(String file) throws IOException {
+    assertThat(stalledQuery("integrations/" + file))
+        .isEqualToNormalizingWhitespace(stalledQuery("docs/reference/shop-outbox.md"));
+  }
+
+  /** Omits the time limit, whose syntax depends on the database. */
+  private static String stalledQuery(String file) throws IOException {
+    return find(file, "(?s)(select count\\(\\*\\) - .*?\\) newest)")
+        .getFirst()
+        .replaceFirst("created_at < .*", "");
+  }
+
   private static List<String> find(String file, String pattern) throws IOException {
     return Pattern.compile(pattern).matcher(read(file)).results().map(it -> it.group(1)).toList();
   }

@@ -208,12 +208,19 @@ interface OutcomeContract extends ShopOutboxSteps {
             .map(it -> script().equals("mysql.sql") ? it.replace("now()", "utc_timestamp()") : it)
             .toList();
 
-    assertThat(queries).hasSize(3);
+    assertThat(queries).hasSize(4);
     assertThat(column("id"))
         .filteredOn(id -> firstColumn(queries.get(0).replace("?", id)).contains("sent"))
         .containsExactly("1");
     assertThat(firstColumn(queries.get(1))).containsExactlyInAnyOrder("2", "5", "6");
     assertThat(firstColumn(queries.get(2))).containsExactlyInAnyOrder("7", "8");
+
+    String stalled = "select 1 from (%s) result where stalled".formatted(queries.get(3));
+    insert("email", "12-queued", STANDALONE_EMAIL);
+    drain();
+    assertThat(firstColumn(stalled)).isEmpty();
+    shop().execute("update kabar_outbox set created_at = created_at - interval '16' minute");
+    assertThat(firstColumn(stalled)).hasSize(1);
   }
 
   private List<String> firstColumn(String query) {
