@@ -3,6 +3,10 @@ package id.kabar.operators;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.lang.reflect.Type;
 import java.net.URI;
 import org.springframework.core.MethodParameter;
@@ -22,7 +26,14 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAd
 @ControllerAdvice
 public final class OperatorBodyLimit extends RequestBodyAdviceAdapter {
 
-  private static final int MAX_BYTES = 2 * 1024 * 1024;
+  private static final int DEFAULT_MEBIBYTES = 2;
+
+  /** Gives a {@code @RequestBody} parameter another limit than 2 MiB. */
+  @Target(ElementType.PARAMETER)
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface Mebibytes {
+    int value();
+  }
 
   private record Buffered(HttpHeaders getHeaders, InputStream getBody)
       implements HttpInputMessage {}
@@ -40,13 +51,15 @@ public final class OperatorBodyLimit extends RequestBodyAdviceAdapter {
       Type target,
       Class<? extends HttpMessageConverter<?>> converter)
       throws IOException {
-    byte[] body = request.getBody().readNBytes(MAX_BYTES + 1);
-    if (body.length > MAX_BYTES) {
+    Mebibytes own = parameter.getParameterAnnotation(Mebibytes.class);
+    int maxBytes = (own == null ? DEFAULT_MEBIBYTES : own.value()) * 1024 * 1024;
+    byte[] body = request.getBody().readNBytes(maxBytes + 1);
+    if (body.length > maxBytes) {
       var problem = new ErrorResponseException(HttpStatus.CONTENT_TOO_LARGE);
       problem.setType(URI.create("https://kabar.id/problems/body-too-large"));
       problem.setDetail(
           "The request body exceeds "
-              + MAX_BYTES
+              + maxBytes
               + " bytes. Send less data in one request, and no files.");
       throw problem;
     }

@@ -1,6 +1,7 @@
 package id.kabar.notification.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.ServiceWithWebhooks;
@@ -8,6 +9,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +28,18 @@ class LargeBodyIT extends ServiceWithWebhooks {
     assertThat(response.status()).isEqualTo(413);
     assertThat(response.text()).contains("problems/body-too-large", "2097152 bytes");
     assertThat(sending.refresh().reason()).isNull();
+  }
+
+  @Test
+  void erasureHasItsOwnLimitForTheKeptIds() {
+    String kept =
+        IntStream.range(0, 100_000)
+            .mapToObj(n -> "\"" + new UUID(1, n) + "\"")
+            .collect(joining(","));
+    String erasure = "{\"addresses\":[\"kept@example.com\"],\"kept\":[" + kept + "]}";
+
+    assertThat(post("/erasures", erasure).status()).isEqualTo(200);
+    assertThat(post("/erasures", " ".repeat(32 * 1024 * 1024) + "{}").status()).isEqualTo(413);
   }
 
   /** The rest of the body never arrives, so a service that reads on never responds. */

@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +96,21 @@ class ErasureLimitsIT {
     assertThat(heaps.logSinceReset(NOTIFICATION_SERVICE).lines())
         .filteredOn(line -> line.contains("erased a customer"))
         .hasSize(2);
+  }
+
+  @Test
+  void notificationServiceAccepts800000KeptIds() {
+    var random = new Random(1);
+    List<UUID> kept =
+        Stream.generate(() -> new UUID(random.nextLong(), random.nextLong()))
+            .limit(800_000)
+            .toList();
+
+    var erased =
+        kabar.operate(
+            NOTIFICATION, "/erasures", Map.of("addresses", List.of(employee), "kept", kept));
+
+    assertThat(erased.required("matched").asBoolean()).isFalse();
   }
 
   /** Each is about another customer's order. Their ids are low, so they fill the first slices. */

@@ -39,6 +39,12 @@ public record StoredAddress(Collection<String> spellings) {
     return Pattern.compile(pattern()).matcher(text).find();
   }
 
+  /** Precedes the erasure from the rest of a JSON text, which could make two names equal. */
+  public String eraseFromNames(String json) {
+    Pattern address = Pattern.compile(pattern());
+    return JsonNames.replace(json, name -> address.matcher(name).replaceAll("erased"));
+  }
+
   private String either() {
     return spellings.stream()
         .flatMap(spelling -> Stream.of(spelling.toLowerCase(Locale.ROOT), fold(spelling)))

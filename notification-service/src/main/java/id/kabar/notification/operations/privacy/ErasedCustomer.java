@@ -60,7 +60,7 @@ record ErasedCustomer(StoredAddress address, Set<UUID> orders, Set<UUID> kept) {
       JsonNode event = JsonMapper.shared().reader(USE_BIG_DECIMAL_FOR_FLOATS).readTree(payload);
       text = ((ObjectNode) event).put("customerEmail", OrderService.WITHHELD).toString();
     }
-    return text.replaceAll(address.pattern(), "erased").getBytes(UTF_8);
+    return address.eraseFromNames(text).replaceAll(address.pattern(), "erased").getBytes(UTF_8);
   }
 
   /** Whether the event is of one of their orders or requested emails. */

@@ -3,6 +3,7 @@ package id.kabar.notification.operations.privacy;
 import id.kabar.notification.event.Addresses;
 import id.kabar.notification.kafka.TopicRetentions;
 import id.kabar.notification.web.Problems;
+import id.kabar.operators.OperatorBodyLimit;
 import id.kabar.support.addresses.StoredAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
@@ -66,9 +67,11 @@ class ErasureController {
     this.clock = clock;
   }
 
+  /** The kept ids cannot be sent in slices. The limit has room for over 800,000. */
   @Operation(operationId = "eraseCustomer", summary = "Erase a customer's personal data")
   @PostMapping("/erasures")
-  ErasureResult erase(@RequestBody ErasureRequest request, Principal operator) {
+  ErasureResult erase(
+      @RequestBody @OperatorBodyLimit.Mebibytes(32) ErasureRequest request, Principal operator) {
     List<String> addresses = request.addresses();
     if (addresses == null
         || addresses.isEmpty()

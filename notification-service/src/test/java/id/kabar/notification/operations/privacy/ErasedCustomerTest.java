@@ -8,6 +8,7 @@ import id.kabar.support.addresses.StoredAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,17 @@ class ErasedCustomerTest {
   @ValueSource(strings = {"rani@example.com", "šani@example.com", "x=ani@example.com"})
   void keepsCustomersWithSimilarAddresses(String stored) {
     assertThat(erase("ani@example.com", stored)).isNull();
+  }
+
+  @Test
+  void namesOfAKeptEmailStayDistinct() {
+    var customer =
+        new ErasedCustomer(new StoredAddress(List.of("ani@example.com")), Set.of(), Set.of());
+    String event = "{\"data\":{\"ani@example.com\":\"ani@example.com\",\"Ani@example.com\":2}}";
+
+    assertThat(customer.removeFrom(event.getBytes(UTF_8)))
+        .asString(UTF_8)
+        .isEqualTo("{\"data\":{\"erased\":\"erased\",\"erased 2\":2}}");
   }
 
   private static byte[] erase(String typed, String stored) {

@@ -42,7 +42,14 @@ class ErasureController {
     }
 
     private static EmailAddress read(String typed) {
-      EmailAddress address = EmailAddress.readStored(typed);
+      EmailAddress address;
+      try {
+        address = EmailAddress.readStored(typed);
+      } catch (InvalidValue invalid) {
+        throw new InvalidValue(
+            invalid.getMessage()
+                + ". No order can have this address, but a failed row of the shop's outbox can. To delete such rows, list their rejected reports with `kabar order ADDRESS`, and run `kabar rejected --dismiss ID` for each");
+      }
       if (address.isSameMailbox(EmailAddress.EXPIRED)) {
         throw new InvalidValue("is the placeholder of all expired orders; give the customer's own");
       }

@@ -1,6 +1,7 @@
 package id.kabar.orders.privacy.erasure;
 
 import id.kabar.orders.values.customer.CustomerSql;
+import java.util.List;
 
 /** The statements of {@link FormerAddresses}. {@code :id} is that of an order or of an email. */
 final class FormerAddressSql {
@@ -38,8 +39,15 @@ final class FormerAddressSql {
   /**
    * {@code :deliverable} is a JSON object with the current addresses, by the id of an order or of
    * an email's event. An order's email to another recipient does not follow the order's address.
-   * The {@code case} keeps PostgreSQL from reading the payloads of other orders.
    */
+  private static final String IS_KEPT_EVENT =
+      """
+      (jsonb_exists(:deliverable::jsonb, id::text)
+        or jsonb_exists(:deliverable::jsonb, aggregate_id)
+          and (payload ->> 'otherRecipient' is null or payload ->> 'customerEmail' !~ :pattern))
+      """;
+
+  /** The {@code case} keeps PostgreSQL from reading the payloads of other orders. */
   private static final String READDRESS =
       """
       set payload = regexp_replace(
@@ -48,12 +56,9 @@ final class FormerAddressSql {
                           coalesce(:deliverable::jsonb -> id::text, :deliverable::jsonb -> aggregate_id)::text)
              else payload::text
         end, :inText, 'erased', 'g')::json
-      where case when jsonb_exists(:deliverable::jsonb, id::text)
-                   or jsonb_exists(:deliverable::jsonb, aggregate_id)
-                     and (payload ->> 'otherRecipient' is null or payload ->> 'customerEmail' !~ :pattern)
-                 then payload ->> 'customerEmail' ~ :pattern or payload::text ~ :inText
-            end
-      """;
+      where case when %s then payload ->> 'customerEmail' ~ :pattern or payload::text ~ :inText end
+      """
+          .formatted(IS_KEPT_EVENT);
 
   static final String REPLAYED_EVENTS = "update outbox_replay_event\n" + READDRESS;
 
@@ -61,6 +66,15 @@ final class FormerAddressSql {
 
   static final String PUBLISHED_EVENTS =
       "update outbox_archive\n" + READDRESS + "and published_at >= :since";
+
+  static final StoredJson REPLAYED_PAYLOADS =
+      StoredJson.column("outbox_replay_event", "payload", IS_KEPT_EVENT);
+
+  static final StoredJson WAITING_PAYLOADS =
+      StoredJson.column("outbox_event", "payload", IS_KEPT_EVENT);
+
+  static final StoredJson PUBLISHED_PAYLOADS =
+      StoredJson.column("outbox_archive", "payload", IS_KEPT_EVENT + " and published_at >= :since");
 
   /** {@code :current} is a JSON object with the current addresses, by the id of an order. */
   static final String RESPONSES =
@@ -78,6 +92,26 @@ final class FormerAddressSql {
         and convert_from(body, 'UTF8') ~ :inText
       """
           .formatted(ErasureSql.ORDER_OF_RESPONSE);
+
+  static final StoredJson RESPONSE_BODIES =
+      new StoredJson(
+          "idempotent_answer",
+          "convert_from(body, 'UTF8')",
+          "body = convert_to(:json, 'UTF8')",
+          "status < 300 and jsonb_exists(:current::jsonb, %s)"
+              .formatted(ErasureSql.ORDER_OF_RESPONSE));
+
+  /** The JSON that {@link #ORDER_OR_EMAIL} rewrites. */
+  static final List<StoredJson> DATA =
+      List.of(
+          StoredJson.column("orders", "data", "id = any(:ids::uuid[])"),
+          StoredJson.column("orders", "items", "id = any(:ids::uuid[])"),
+          StoredJson.column("orders", "adjustments", "id = any(:ids::uuid[])"),
+          StoredJson.column("refund", "details", "order_id = any(:ids::uuid[])"),
+          StoredJson.column("shipment", "details", "order_id = any(:ids::uuid[])"),
+          StoredJson.column("tracking_update", "details", "order_id = any(:ids::uuid[])"),
+          StoredJson.column(
+              "email_request", "data", "(id = any(:ids::uuid[]) or order_id = any(:ids::uuid[]))"));
 
   /** The shop may have copied the address into the name or the data. */
   static final String ORDER_OR_EMAIL =

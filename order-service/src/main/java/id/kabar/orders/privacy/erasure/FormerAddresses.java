@@ -77,14 +77,12 @@ record FormerAddresses(JdbcClient jdbc) {
   Kept erase(EmailAddress address, ExpiredOrders expired) {
     List<Found> all = find(address);
     List<Found> stored = all.stream().filter(Found::stored).toList();
-    Map<String, String> patterns =
-        Map.of(
-            "pattern",
-            address.pattern(),
-            "inText",
-            new StoredAddress(address.spellings()).pattern());
-    int events = stored.isEmpty() ? 0 : readdressEvents(stored, patterns);
-    int responses = stored.isEmpty() ? 0 : readdressResponses(stored, patterns);
+    var inText = new StoredAddress(address.spellings());
+    Map<String, String> patterns = Map.of("pattern", address.pattern(), "inText", inText.pattern());
+    int events = stored.isEmpty() ? 0 : readdressEvents(stored, inText, patterns);
+    int responses = stored.isEmpty() ? 0 : readdressResponses(stored, inText, patterns);
+    UUID[] ids = stored.stream().map(it -> it.subject().id()).toArray(UUID[]::new);
+    FormerAddressSql.DATA.forEach(it -> it.eraseFromNames(inText, jdbc, Map.of("ids", ids)));
     for (Found found : stored) {
       jdbc.sql(FormerAddressSql.ORDER_OR_EMAIL)
           .params(patterns)
@@ -103,7 +101,8 @@ record FormerAddresses(JdbcClient jdbc) {
         Stream.concat(ids(all.stream()).stream(), expired.keptIds().stream()).distinct().toList());
   }
 
-  private int readdressEvents(List<Found> oldestFirst, Map<String, String> patterns) {
+  private int readdressEvents(
+      List<Found> oldestFirst, StoredAddress inText, Map<String, String> patterns) {
     ObjectNode deliverable = JsonMapper.shared().createObjectNode();
     for (Found found : oldestFirst) {
       UUID id = found.subject().kind() == null ? found.subject().id() : found.eventIds().getFirst();
@@ -113,14 +112,20 @@ record FormerAddresses(JdbcClient jdbc) {
     values.put("deliverable", deliverable.toString());
     values.put("since", oldestFirst.getFirst().createdAt().minus(ErasureScope.CLOCK_SKEW));
     // In the order in which events move between the tables.
-    return jdbc.sql(FormerAddressSql.REPLAYED_EVENTS).params(values).update()
-        + jdbc.sql(FormerAddressSql.WAITING_EVENTS).params(values).update()
-        + jdbc.sql(FormerAddressSql.PUBLISHED_EVENTS).params(values).update();
+    FormerAddressSql.REPLAYED_PAYLOADS.eraseFromNames(inText, jdbc, values);
+    int events = jdbc.sql(FormerAddressSql.REPLAYED_EVENTS).params(values).update();
+    FormerAddressSql.WAITING_PAYLOADS.eraseFromNames(inText, jdbc, values);
+    events += jdbc.sql(FormerAddressSql.WAITING_EVENTS).params(values).update();
+    FormerAddressSql.PUBLISHED_PAYLOADS.eraseFromNames(inText, jdbc, values);
+    return events + jdbc.sql(FormerAddressSql.PUBLISHED_EVENTS).params(values).update();
   }
 
-  private int readdressResponses(List<Found> stored, Map<String, String> patterns) {
+  private int readdressResponses(
+      List<Found> stored, StoredAddress inText, Map<String, String> patterns) {
     ObjectNode current = JsonMapper.shared().createObjectNode();
     stored.forEach(it -> current.put(it.subject().id().toString(), it.current().value()));
+    FormerAddressSql.RESPONSE_BODIES.eraseFromNames(
+        inText, jdbc, Map.of("current", current.toString()));
     return jdbc.sql(FormerAddressSql.RESPONSES)
         .params(patterns)
         .param("current", current.toString())

@@ -3,11 +3,10 @@ package id.kabar.orders.privacy.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.orders.values.customer.EmailAddress;
+import id.kabar.support.addresses.JsonNames;
 import id.kabar.support.addresses.StoredAddress;
 import java.io.ByteArrayOutputStream;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
@@ -57,12 +56,10 @@ final class OtherAddresses {
   /** Copies token by token, because an order's tree may not fit the heap. */
   private static String replaceTexts(String json, UnaryOperator<String> replacement) {
     var copy = new ByteArrayOutputStream(json.length());
-    Map<String, String> renamed = new HashMap<>();
-    try (JsonParser in = JsonMapper.shared().createParser(json);
+    try (JsonParser in = JsonMapper.shared().createParser(JsonNames.replace(json, replacement));
         JsonGenerator out = JsonMapper.shared().createGenerator(copy)) {
       while (in.nextToken() != null) {
         switch (in.currentToken()) {
-          case PROPERTY_NAME -> out.writeName(rename(in.currentName(), replacement, renamed));
           case VALUE_STRING -> out.writeString(replacement.apply(in.getString()));
           case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> out.writeNumber(in.getString());
           default -> out.copyCurrentEvent(in);
@@ -70,13 +67,5 @@ final class OtherAddresses {
       }
     }
     return copy.toString(UTF_8);
-  }
-
-  /** Numbers the hidden names, because a reader keeps only one of two fields with the same name. */
-  private static String rename(
-      String name, UnaryOperator<String> replacement, Map<String, String> renamed) {
-    String hidden = replacement.apply(name);
-    String number = renamed.isEmpty() ? "" : " " + (renamed.size() + 1);
-    return hidden.equals(name) ? name : renamed.computeIfAbsent(name, _ -> hidden + number);
   }
 }

@@ -119,12 +119,19 @@ final class PayloadAddresses {
     if (!payload.isInMemory()) {
       return Optional.empty();
     }
-    Map<String, String> values = identifyingValues(former, current, erased);
-    Pattern mention = Pattern.compile(new StoredAddress(former.spellings()).pattern());
-    return write(
-        values,
+    var address = new StoredAddress(former.spellings());
+    Pattern mention = Pattern.compile(address.pattern());
+    PayloadAddresses renamed = withNamesErased(address);
+    return renamed.write(
+        renamed.identifyingValues(former, current, erased),
         piece ->
             hasAtSign(piece) ? mention.matcher(normalized(piece)).replaceAll("erased") : piece);
+  }
+
+  private PayloadAddresses withNamesErased(StoredAddress address) {
+    byte[] json = address.eraseFromNames(new String(payload.start(), UTF_8)).getBytes(UTF_8);
+    return new PayloadAddresses(
+        new Payload(json, json.length, payload.partBytes(), _ -> new byte[0]));
   }
 
   boolean lacksEmailIds() {

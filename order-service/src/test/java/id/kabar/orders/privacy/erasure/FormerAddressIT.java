@@ -104,6 +104,37 @@ class FormerAddressIT {
   }
 
   @Test
+  void namesWithTheAddressStayDistinctInEveryTable() {
+    String data = "'data': {'wrong#@example.com': 1, 'Wrong#@example.com': 2, 'erased': 3}}";
+    String report = "{'orderNumber': '#', 'customerEmail': 'wrong#@example.com', ";
+    String order =
+        post("/payments", report + "'totalAmount': 9, " + data, "Idempotency-Key", unique)
+            .text("id");
+    post("/refunds", report + "'reference': 'R', 'amount': 1, " + data);
+    post("/shipments", report + "'reference': 'P', " + data);
+    post("/emails", "{'orderNumber': '#', 'kind': 'notice', 'key': '#', " + data);
+    shop.sql()
+        .update(
+            """
+        insert into outbox_archive (id, position, aggregate_type, aggregate_id, event_type, payload, created_at, partition, "offset")
+        select id, position, aggregate_type, aggregate_id, event_type, payload, created_at, 0, 1
+        from outbox_event where aggregate_id = ?
+        """,
+            order);
+    post("/corrections", CORRECTION);
+    var columns = shop.database().columnsWith(text("wrong#@example.com\":2"));
+
+    erase("wrong", true);
+
+    assertGone("wrong#");
+    assertThat(shop.inOutbox(order, "data"))
+        .hasSize(4)
+        .containsOnly("{\"erased 2\":1,\"erased 3\":2,\"erased\":3}");
+    assertThat(shop.database().columnsWith("\"erased 3\"")).containsAll(columns);
+    assertThat(columns).hasSizeGreaterThanOrEqualTo(7);
+  }
+
+  @Test
   void laterPaymentHasTheIdOfTheErasedAddress() {
     String order = post("/orders", ORDER).text("id");
     post("/corrections", CORRECTION);

@@ -52,6 +52,13 @@ class OtherAddressesTest {
   }
 
   @Test
+  void hiddenNameDoesNotTakeTheNameOfAnotherField() {
+    String json = "{\"budi@example.com\":1,\"(another address)\":2}";
+
+    assertThat(hide(json, BUDI)).isEqualTo("{\"(another address) 2\":1,\"(another address)\":2}");
+  }
+
+  @Test
   void keepsEmojiAndHalvesOfCharacters() {
     String json = "{\"🌸\":\"🌸 \\ud83c a \\udf38 $1 \\\\\"}";
 

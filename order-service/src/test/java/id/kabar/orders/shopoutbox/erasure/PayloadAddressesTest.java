@@ -67,6 +67,18 @@ class PayloadAddressesTest {
   }
 
   @Test
+  void namesStayDistinctAcrossTwoErasures() {
+    String json =
+        """
+        {"orderNumber": 1, "data": {"é ani@example.com": 1, "é Ani\\u0040example.com": 2, "é budi@example.com": 3}}""";
+
+    String twice = replace(replace(json, ANI, BUDI).orElseThrow(), BUDI, CITRA).orElseThrow();
+
+    assertThat(JsonMapper.shared().readTree(twice).get("data"))
+        .hasToString("{\"é erased\":1,\"é erased 2\":2,\"é erased 3\":3}");
+  }
+
+  @Test
   void messageToStaffKeepsItsRecipientAndGetsTheCurrentCustomer() {
     String json = "{\"to\": \"stock@example.com\", \"customerEmail\": \"ani@example.com\"}";
 

@@ -47,7 +47,7 @@ public final class Erase implements Callable<Integer> {
           "/notificationService/waiting",
           "/notificationService/letters");
 
-  /** Leaves over half of the 2 MiB that notification-service accepts for the kept ids. */
+  /** Leaves nearly all of the body that notification-service accepts for the kept ids. */
   private static final int SLICE = 10_000;
 
   private static final String RESPONSE_LOST =
