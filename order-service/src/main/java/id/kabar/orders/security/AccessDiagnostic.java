@@ -104,8 +104,8 @@ class AccessDiagnostic implements Diagnostic, InitializingBean {
   private Finding checkAudience() {
     return audiences.isEmpty()
         ? Finding.warning(
-            "The audience is not checked: tokens issued for other APIs are accepted.",
-            "Set " + JWT + "audiences.")
+            "Tokens issued for other APIs are accepted, because orders.access.any-audience is true.",
+            "If your issuer can give its tokens an audience, set " + JWT + "audiences.")
         : Finding.ok("Tokens must have the audience " + String.join(" or ", audiences) + ".");
   }
 

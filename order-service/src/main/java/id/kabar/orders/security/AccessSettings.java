@@ -17,6 +17,9 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
  * @param required Whether order-service fails to start without an API key or an issuer. The demos
  *     set it to false, which opens the API to everyone who can reach it.
  * @param keys API keys by the name of their caller.
+ * @param anyAudience Whether order-service may start with an issuer but without an audience. It
+ *     then also accepts the issuer's tokens for other APIs. Set it only if the issuer's tokens have
+ *     no audience.
  * @param customerClaim Claim that holds a customer's email address, usually {@code email}. A token
  *     without the scope {@code orders:all} is then limited to the orders of that address. It does
  *     not apply to API keys.
@@ -29,6 +32,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 record AccessSettings(
     @DefaultValue("true") boolean required,
     @DefaultValue Map<String, Key> keys,
+    @DefaultValue("false") boolean anyAudience,
     @Nullable String customerClaim,
     @DefaultValue("true") boolean customerTokens,
     @DefaultValue("false") boolean customerPayments) {
@@ -46,14 +50,25 @@ record AccessSettings(
     return decoder == null && keys.isEmpty();
   }
 
-  /** Fails the startup if all orders would be open to anyone, or to any customer. */
-  void checkRequired(@Nullable JwtDecoder decoder) {
+  /**
+   * Fails the startup if all orders would be open to anyone, to any customer, or to tokens for
+   * other APIs.
+   */
+  void checkRequired(@Nullable JwtDecoder decoder, List<String> audiences) {
     if (decoder != null && customerTokens && customerClaim == null) {
       throw new FailureAnalyzedException(
           "Tokens are accepted, but no claim identifies customers, so a customer's token could access every order.",
           """
           If customers can get tokens from your issuer, add the scope orders:all to the tokens of the shop and of notification-service, and set orders.access.customer-claim=email.
           If only your services can get tokens, set orders.access.customer-tokens=false. See docs/guides/authentication.md.
+          """);
+    }
+    if (decoder != null && !anyAudience && audiences.stream().allMatch(String::isBlank)) {
+      throw new FailureAnalyzedException(
+          "Tokens are accepted, but no audience is set, so a token for another API of your issuer could access the orders.",
+          """
+          Check that the tokens of the shop and of notification-service name this API in their claim aud, and set spring.security.oauth2.resourceserver.jwt.audiences to that value.
+          If your issuer's tokens have no audience, set orders.access.any-audience=true. See docs/guides/authentication.md.
           """);
     }
     if (required && leavesApiOpen(decoder)) {
@@ -66,7 +81,7 @@ record AccessSettings(
               kabar key create notifications --scopes orders:read,orders:correct
 
           Save the second key in a file, and name that file in notification-service's NOTIFICATION_ORDERS_TOKENFILE.
-          To use tokens instead, set spring.security.oauth2.resourceserver.jwt.issuer-uri.
+          To use tokens instead, set spring.security.oauth2.resourceserver.jwt.issuer-uri and spring.security.oauth2.resourceserver.jwt.audiences.
           Only a demo should open the API with orders.access.required=false. See docs/guides/authentication.md.
           """);
     }

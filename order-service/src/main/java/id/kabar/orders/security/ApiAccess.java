@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -105,8 +106,9 @@ class ApiAccess {
       AccessSettings settings,
       @Nullable JwtDecoder decoder,
       @Nullable JwtAuthenticationConverter converter) {
-    settings.checkRequired(decoder);
+    settings.checkRequired(decoder, resourceServer.getJwt().getAudiences());
     if (settings.leavesApiOpen(decoder)) {
+      OAuth2ResourceServerProperties resourceServer,
       return new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE); // nothing to filter
     }
     http.csrf(AbstractHttpConfigurer::disable)

@@ -46,7 +46,7 @@ class AccessDiagnosticTest {
         new AccessDiagnostic(
             tokens ? DECODER : null,
             server,
-            new AccessSettings(false, Map.of(), claim, true, customerPayments));
+            new AccessSettings(false, Map.of(), audience == null, claim, true, customerPayments));
 
     diagnostic.afterPropertiesSet();
 
@@ -68,7 +68,7 @@ class AccessDiagnosticTest {
         new AccessDiagnostic(
             null,
             new OAuth2ResourceServerProperties(),
-            new AccessSettings(false, Map.of("shop", key), null, true, false));
+            new AccessSettings(false, Map.of("shop", key), false, null, true, false));
 
     diagnostic.afterPropertiesSet();
 
@@ -81,7 +81,7 @@ class AccessDiagnosticTest {
   void issuerForServicesOnlyCausesNoWarning() {
     var server = new OAuth2ResourceServerProperties();
     server.getJwt().setAudiences(List.of("orders"));
-    var settings = new AccessSettings(true, Map.of(), null, false, false);
+    var settings = new AccessSettings(true, Map.of(), false, null, false, false);
 
     assertThat(new AccessDiagnostic(DECODER, server, settings).run())
         .extracting(Finding::severity)

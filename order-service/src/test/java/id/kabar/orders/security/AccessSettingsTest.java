@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class AccessSettingsTest {
         "customer-payments=false"
       })
   void issuerRequiresAStatementAboutCustomers(String setting) {
-    assertThatThrownBy(() -> bind(setting).checkRequired(ISSUER))
+    assertThatThrownBy(() -> bind(setting).checkRequired(ISSUER, List.of("orders")))
         .isInstanceOfSatisfying(
             FailureAnalyzedException.class,
             failure ->
@@ -48,7 +49,31 @@ class AccessSettingsTest {
         "customer-tokens=false,customer-payments=false"
       })
   void startsWithAClaimOrWithoutCustomersTokens(String settings) {
-    assertThatNoException().isThrownBy(() -> bind(settings).checkRequired(ISSUER));
+    assertThatNoException()
+        .isThrownBy(() -> bind(settings).checkRequired(ISSUER, List.of("orders")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"required=true", "required=false", "any-audience=false"})
+  void issuerRequiresAnAudience(String setting) {
+    AccessSettings settings = bind("customer-tokens=false," + setting);
+
+    for (List<String> none : List.of(List.<String>of(), List.of("", " "))) {
+      assertThatThrownBy(() -> settings.checkRequired(ISSUER, none))
+          .isInstanceOfSatisfying(
+              FailureAnalyzedException.class,
+              failure ->
+                  assertThat(failure.analysis().getAction())
+                      .contains("jwt.audiences", "any-audience=true"));
+    }
+  }
+
+  @Test
+  void startsWithoutAnAudienceAfterTheOptOutOrWithoutAnIssuer() {
+    AccessSettings optedOut = bind("customer-tokens=false,any-audience=true");
+
+    assertThatNoException().isThrownBy(() -> optedOut.checkRequired(ISSUER, List.of()));
+    assertThatNoException().isThrownBy(() -> bind("required=false").checkRequired(null, List.of()));
   }
 
   @Test

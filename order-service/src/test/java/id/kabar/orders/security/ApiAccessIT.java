@@ -66,6 +66,7 @@ class ApiAccessIT {
     properties.add(
         "spring.security.oauth2.resourceserver.jwt.public-key-location",
         () -> key.toUri().toString());
+    properties.add("orders.access.any-audience", () -> true);
     properties.add("orders.access.customer-claim", () -> "email");
     properties.add("orders.access.customer-payments", () -> true);
     properties.add(

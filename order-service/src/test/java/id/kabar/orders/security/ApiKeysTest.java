@@ -101,7 +101,7 @@ class ApiKeysTest {
     var keys = bind("_SHOP_HASHES=<new>; _SHOP_SCOPES=orders:read").keys();
     var withoutKeys = new Binder().bindOrCreate("orders.access", AccessSettings.class);
 
-    assertThatThrownBy(() -> withoutKeys.checkRequired(null))
+    assertThatThrownBy(() -> withoutKeys.checkRequired(null, List.of()))
         .isInstanceOfSatisfying(
             FailureAnalyzedException.class,
             failure ->
@@ -110,8 +110,10 @@ class ApiKeysTest {
     assertThatNoException()
         .isThrownBy(
             () -> {
-              new AccessSettings(true, keys, null, true, false).checkRequired(null);
-              new AccessSettings(false, Map.of(), null, true, false).checkRequired(null);
+              new AccessSettings(true, keys, false, null, true, false)
+                  .checkRequired(null, List.of());
+              new AccessSettings(false, Map.of(), false, null, true, false)
+                  .checkRequired(null, List.of());
             });
   }
 
@@ -165,7 +167,7 @@ class ApiKeysTest {
       String name, String scopes, boolean reads) {
     var key = new AccessSettings.Key(List.of("sha256:" + "0".repeat(64)), List.of(scopes));
 
-    var settings = new AccessSettings(false, Map.of(name, key), null, true, false);
+    var settings = new AccessSettings(false, Map.of(name, key), false, null, true, false);
 
     assertThat(settings.keys().get(name).scopes().contains("emails:secrets")).isEqualTo(reads);
   }

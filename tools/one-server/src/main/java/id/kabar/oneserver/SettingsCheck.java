@@ -23,6 +23,9 @@ final class SettingsCheck {
   /** Before it, customers' tokens could pay, and MySQL's mode PREFERRED meant plain text. */
   private static final String SAFE_ACCESS = "0.13.0";
 
+  /** Before it, tokens needed no audience. */
+  private static final String REQUIRED_AUDIENCE = "0.14.0";
+
   private static final String JWT = "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_";
   private static final String SMTP = "SPRING_MAIL_PROPERTIES_MAIL_SMTP_";
 
@@ -32,6 +35,7 @@ final class SettingsCheck {
   private final ServiceSettings relay;
   private final boolean hadOldDefaults;
   private final boolean hadOldAccess;
+  private final boolean hadOptionalAudience;
   private final List<String> changes = new ArrayList<>();
 
   /**
@@ -47,6 +51,7 @@ final class SettingsCheck {
     this.relay = ServiceSettings.of("outbox-relay", configuration);
     this.hadOldDefaults = Release.isNewer(SAFE_DEFAULTS, version);
     this.hadOldAccess = Release.isNewer(SAFE_ACCESS, version);
+    this.hadOptionalAudience = Release.isNewer(REQUIRED_AUDIENCE, version);
   }
 
   /**
@@ -58,7 +63,11 @@ final class SettingsCheck {
   Optional<String> require(String state) {
     Stream.of(orders, relay, notifications).map(RejectedInput::fixesFor).forEach(changes::addAll);
     checkRequired();
-    checkCustomers();
+    if (Stream.of("ISSUER_URI", "JWK_SET_URI", "PUBLIC_KEY_LOCATION")
+        .anyMatch(name -> orders.has(JWT + name))) {
+      checkAudience();
+      checkCustomers();
+    }
     checkShopDatabase();
     if (hadOldDefaults) {
       checkLogin();
@@ -66,7 +75,7 @@ final class SettingsCheck {
     }
     Optional<String> advice =
         Stream.concat(
-                uncheckedImports().filter(_ -> hadOldAccess).stream(),
+                uncheckedImports().filter(_ -> hadOptionalAudience).stream(),
                 howToKeepIdempotencyKeys().filter(_ -> hadOldDefaults).stream())
             .reduce((first, second) -> first + "\n\n" + second);
     if (changes.isEmpty()) {
@@ -103,11 +112,19 @@ final class SettingsCheck {
     }
   }
 
-  private void checkCustomers() {
-    if (Stream.of("ISSUER_URI", "JWK_SET_URI", "PUBLIC_KEY_LOCATION")
-        .noneMatch(name -> orders.has(JWT + name))) {
-      return;
+  private void checkAudience() {
+    String audiences = orders.get(JWT + "AUDIENCES") + orders.get(JWT + "AUDIENCES_0");
+    if (audiences.replace(",", "").isBlank()
+        && !orders.get("ORDERS_ACCESS_ANY_AUDIENCE").matches("(?i)true|on|yes|1")) {
+      offer(
+          orders,
+          "With tokens, order-service requires an audience. First check that the tokens of the shop and of notification-service have it in their claim aud, or order-service will reject them",
+          JWT + "AUDIENCES=https://orders.example.com # with the audience of your tokens",
+          "ORDERS_ACCESS_ANY_AUDIENCE=true # if they have none; tokens for other APIs are accepted, as before");
     }
+  }
+
+  private void checkCustomers() {
     boolean hasClaim = orders.has("ORDERS_ACCESS_CUSTOMER_CLAIM");
     if (!hasClaim && !orders.get("ORDERS_ACCESS_CUSTOMER_TOKENS").matches("(?i)false|off|no|0")) {
       offer(

@@ -29,7 +29,8 @@ class SettingsCheckTest {
       "ORDERS_SHOP_OUTBOX_URL=jdbc:postgresql://db.example/shop";
   private static final String REMOTE_MYSQL = "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://db.example/shop";
   private static final String JWT = "SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_";
-  private static final String ISSUER = JWT + "ISSUERURI=https://login.example ";
+  private static final String ISSUER =
+      JWT + "ISSUERURI=https://login.example " + JWT + "AUDIENCES=orders ";
   private static final String HTTP = "EMAIL_URL=https://mail.example ";
 
   @TempDir private Path root;
@@ -80,12 +81,46 @@ class SettingsCheckTest {
   @ParameterizedTest
   @ValueSource(strings = {"ISSUERURI", "ISSUER_URI", "JWKSETURI", "PUBLIC_KEY_LOCATION"})
   void tokensRequireAStatementAboutCustomersInEveryVersion(String name) {
-    add(server.folder, JWT + name + "=x", "ORDERS_ACCESS_CUSTOMERTOKENS=true");
+    add(
+        server.folder,
+        JWT + name + "=x",
+        JWT + "AUDIENCES_0=orders",
+        "ORDERS_ACCESS_CUSTOMERTOKENS=true");
     assertThatThrownBy(() -> check("0.13.0"))
         .hasMessageContainingAll("CUSTOMER_CLAIM=email", "orders:all", "CUSTOMER_TOKENS=false");
 
     add(server.folder, "ORDERS_ACCESS_CUSTOMERTOKENS=off");
     assertThat(check("0.12.0")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ISSUERURI, 0.11.0, ''", "JWKSETURI, 0.13.0, ','", "PUBLIC_KEY_LOCATION, 0.14.0, ''"})
+  void tokensRequireAnAudienceOrTheOptOutInEveryVersion(String name, String version, String blank) {
+    assertEachPrintedLinePasses(
+        version,
+        "%s=x %s=%s ORDERS_ACCESS_CUSTOMERTOKENS=false ORDERS_ACCESS_ANY_AUDIENCE=false"
+            .formatted(JWT + name, JWT + "AUDIENCES", blank),
+        "ORDERS_ACCESS_ANY_AUDIENCE=true");
+  }
+
+  @Test
+  void upgradeAndRestoreOfAnOldBackupRequireAnAudience() throws IOException {
+    server.folder.install(server.release("0.13.0"));
+    add(server.folder, JWT + "ISSUERURI=x", "ORDERS_ACCESS_CUSTOMERTOKENS=false");
+    Path file = server.backUp(null);
+    Path empty = Files.createDirectory(root.resolve("new"));
+    String[] named = {JWT + "AUDIENCES=", "notification-service", "ANY_AUDIENCE=true"};
+
+    assertThatThrownBy(() -> server.upgrade("0.14.0")).hasMessageContainingAll(named);
+    assertThatThrownBy(() -> server.restore(file, server.folder.path(), "0.14.0"))
+        .hasMessageContainingAll(named);
+    server.databases.clear();
+    assertThatThrownBy(() -> server.restore(file, empty, "0.14.0")).hasMessageContainingAll(named);
+    assertThat(server.steps).isEmpty();
+
+    add(ServerFolder.open(empty), JWT + "AUDIENCES=orders");
+    server.restore(file, empty, "0.14.0");
+    assertThat(server.steps).endsWith("start");
   }
 
   @Test
@@ -201,8 +236,8 @@ class SettingsCheckTest {
     add(server.folder, "SPRING_CONFIG_IMPORT=configtree:/run/secrets/");
 
     assertThat(check("0.11.0").orElseThrow()).contains("cannot read all imported settings");
-    assertThat(check("0.12.0").orElseThrow()).contains("issuer");
-    assertThat(check("0.13.0")).isEmpty();
+    assertThat(check("0.13.0").orElseThrow()).contains("issuer");
+    assertThat(check("0.14.0")).isEmpty();
   }
 
   @ParameterizedTest
@@ -298,7 +333,7 @@ class SettingsCheckTest {
         .hasMessageContainingAll(file.toString(), "email.remembersKeys", "email.idempotency-keys");
 
     Files.writeString(file, "email.shop.name=Café");
-    assertThat(check("0.13.0")).isEmpty();
+    assertThat(check("0.14.0")).isEmpty();
   }
 
   @Test
