@@ -193,6 +193,16 @@ class BadInputIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/./payments", "/v1/../payments", "/payments%25"})
+  void pathThatIsNotNormalizedIsNamedAsTheCause(String path) {
+    Response answer =
+        new RawClient(shop.port()).send("POST " + path + " HTTP/1.1\nHost: localhost");
+
+    assertRefused(answer, 400, "invalid-request");
+    assertThat(answer.text("detail")).contains("path", "base URL");
+  }
+
   static Stream<String> rawRequests() {
     return Stream.of(
         "GET /orders/{ HTTP/1.1\nHost: localhost",

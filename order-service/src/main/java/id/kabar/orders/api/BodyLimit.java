@@ -86,7 +86,7 @@ public class BodyLimit extends OncePerRequestFilter {
 
   private boolean mayHaveFiles(HttpServletRequest request) {
     return request.getMethod().equals("POST")
-        && OrderPaths.include(request.getRequestURI())
+        && OrderPaths.include(request.getServletPath())
         && access.mayAttach();
   }
 

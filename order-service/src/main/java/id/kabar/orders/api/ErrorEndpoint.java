@@ -18,7 +18,11 @@ class ErrorEndpoint implements ErrorController {
   ResponseEntity<ProblemDetail> respond(HttpServletRequest request) {
     Object code = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
     int status = code instanceof Integer known ? known : 404;
-    return ResponseEntity.status(status)
-        .body(Problem.of(status, "The request could not be handled."));
+    // The firewall rejects nothing but paths, and a broken body comes with an exception.
+    String detail =
+        status == 400 && request.getAttribute(RequestDispatcher.ERROR_EXCEPTION) == null
+            ? "The path has a segment . or .., or an escaped character that no route has. Check the base URL."
+            : "The request could not be handled.";
+    return ResponseEntity.status(status).body(Problem.of(status, detail));
   }
 }

@@ -123,15 +123,22 @@ class HttpProblems extends ResponseEntityExceptionHandler {
     return createResponseEntity(rejection.getBody(), headers, status, request);
   }
 
-  /** What Spring MVC refuses by itself gets our types, and keeps its words where they help. */
+  /**
+   * What Spring MVC rejects gets our types. No detail quotes a path, method or header, because the
+   * rejected reports keep it.
+   */
   @Override
   protected ResponseEntity<Object> createResponseEntity(
       @Nullable Object body, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
     if (body instanceof ProblemDetail problem && problem.getType() == null) {
       String detail =
           switch (status.value()) {
-            case 404 -> "The API is described at /v3/api-docs.";
+            case 404 -> whyNoRoute(request);
+            case 405 ->
+                "This path accepts only %s. Note that a redirect, such as from http to https, can turn POST into GET."
+                    .formatted(String.join(", ", headers.getOrEmpty(HttpHeaders.ALLOW)));
             case 406 -> "Responses are JSON: send the header Accept: application/json, or none.";
+            case 415 -> "Send the body as JSON, with the header Content-Type: application/json.";
             default -> String.valueOf(problem.getDetail());
           };
       body = Problem.of(status.value(), detail);
@@ -140,6 +147,16 @@ class HttpProblems extends ResponseEntityExceptionHandler {
       listener.rejected(http.getRequest(), problem);
     }
     return response(body, headers, status);
+  }
+
+  private static String whyNoRoute(WebRequest request) {
+    String path = ((ServletWebRequest) request).getRequest().getRequestURI();
+    if (path.contains("//")) {
+      return "The path has two slashes in a row. Remove the slash at the end of the base URL.";
+    }
+    return path.endsWith("/") && path.length() > 1
+        ? "The path ends in a slash. Remove it."
+        : "No route has this path. Check the base URL. The API is described at /v3/api-docs.";
   }
 
   private static ResponseEntity<Object> response(

@@ -48,6 +48,8 @@ class AccessRules {
   }
 
   void apply(AuthorizeHttpRequestsConfigurer<?>.AuthorizationManagerRequestMatcherRegistry routes) {
+    // With any method or a final slash, so that the error names that mistake instead of a scope.
+    routes.requestMatchers("/payments", "/payments/").access(shopOnly(Scope.PAY, Scope.WRITE));
     for (HttpMethod read : List.of(HttpMethod.GET, HttpMethod.HEAD)) {
       routes
           .requestMatchers(read, "/orders", "/orders/*", "/orders/*/customer")
@@ -57,15 +59,14 @@ class AccessRules {
       routes.requestMatchers(read, "/emails/**").access(shopOnly(Scope.SEND_EMAILS, Scope.READ));
     }
     routes
-        .requestMatchers("/orders", "/orders/*/cancel")
+        .requestMatchers("/orders", "/orders/", "/orders/*/cancel", "/orders/*/cancel/")
         .access(anyCaller(Scope.PLACE, Scope.WRITE));
     routes
-        .requestMatchers("/orders/*/pay")
+        .requestMatchers("/orders/*/pay", "/orders/*/pay/")
         .access(
             settings.customerPayments()
                 ? anyCaller(Scope.PAY, Scope.WRITE)
                 : shopOnly(Scope.PAY, Scope.WRITE));
-    routes.requestMatchers("/payments").access(shopOnly(Scope.PAY, Scope.WRITE));
     routes
         .requestMatchers(
             "/corrections",

@@ -57,12 +57,16 @@ class ApiAccess {
     this.problems = problems;
   }
 
-  /** Lets unusual methods and ids through, because the API rejects them with a precise error. */
+  /**
+   * Lets unusual methods, ids and double slashes through, because the API rejects them with a
+   * precise error, and lists the rejected report.
+   */
   @Bean
   HttpFirewall firewall() {
     StrictHttpFirewall firewall = new StrictHttpFirewall();
     firewall.setUnsafeAllowAnyHttpMethod(true);
     firewall.setAllowSemicolon(true);
+    firewall.setAllowUrlEncodedDoubleSlash(true); // also a plain one, which matches no route
     firewall.setAllowedHeaderNames(name -> true);
     firewall.setAllowedHeaderValues(value -> true);
     firewall.setAllowedParameterNames(name -> true);
@@ -104,11 +108,11 @@ class ApiAccess {
       HttpSecurity http,
       AccessRules rules,
       AccessSettings settings,
+      OAuth2ResourceServerProperties resourceServer,
       @Nullable JwtDecoder decoder,
       @Nullable JwtAuthenticationConverter converter) {
     settings.checkRequired(decoder, resourceServer.getJwt().getAudiences());
     if (settings.leavesApiOpen(decoder)) {
-      OAuth2ResourceServerProperties resourceServer,
       return new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE); // nothing to filter
     }
     http.csrf(AbstractHttpConfigurer::disable)

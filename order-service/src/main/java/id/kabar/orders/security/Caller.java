@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.values.customer.EmailAddress;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -61,6 +62,15 @@ public class Caller {
         || caller == null
         || !(caller.getPrincipal() instanceof Jwt)
         || Scope.ALL.isGrantedTo(caller);
+  }
+
+  /** Whether the caller is the shop, and has a scope for some kind of report. */
+  public boolean mayReport() {
+    Authentication caller = SecurityContextHolder.getContext().getAuthentication();
+    return caller == null
+        || (isShop()
+            && Stream.of(Scope.WRITE, Scope.PLACE, Scope.PAY, Scope.SEND_EMAILS)
+                .anyMatch(scope -> scope.isGrantedTo(caller)));
   }
 
   public boolean covers(EmailAddress address) {

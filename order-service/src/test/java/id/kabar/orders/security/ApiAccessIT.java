@@ -122,6 +122,34 @@ class ApiAccessIT {
   }
 
   @Test
+  void misdirectedReportIsKeptOnlyForACallerWhoMayReport() {
+    String number = UUID.randomUUID().toString();
+    String payment = Shop.ORDER.replace("}", ", \"orderNumber\": \"" + number + "\"}");
+    String[] reader = token("orders:read orders:all", Map.of());
+    String[] payer = token("orders:pay orders:all", Map.of());
+    String listed = "/rejected-reports?orderNumber=" + number;
+
+    assertThat(shop.post("//payments", payment).status()).isEqualTo(401);
+    assertThat(
+            List.of(
+                shop.post("/swagger-ui/payments", payment),
+                shop.post("//payments", payment, reader),
+                shop.post("//payments", payment, of("ani@example.com")),
+                shop.post("//erasures", "{\"address\": \"ani@example.com\"}", payer),
+                shop.get("//rejected-reports", of("ani@example.com")),
+                shop.get("//orders", payer)))
+        .extracting(Shop.Response::status)
+        .containsOnly(404);
+    assertThat(shop.get(listed, reader).json().get("reports")).isEmpty();
+
+    assertThat(shop.post("//payments", payment, payer).status()).isEqualTo(404);
+    assertThat(shop.post("/payments/", payment, payer).status()).isEqualTo(404);
+    assertThat(shop.get(listed, reader).text("reports/0/attempts")).isEqualTo("2");
+    assertThat(shop.post("/payments", payment, payer).status()).isEqualTo(201);
+    assertThat(shop.get(listed, reader).json().get("reports")).isEmpty();
+  }
+
+  @Test
   void postingOutcomesRequiresTheScopeOfCorrections() {
     String body =
         "{\"outcomes\": [{\"eventId\": \"%s\", \"outcome\": \"sent\"}]}"

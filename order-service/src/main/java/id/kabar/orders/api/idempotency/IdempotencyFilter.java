@@ -16,7 +16,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
+import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /**
@@ -88,7 +90,7 @@ class IdempotencyFilter extends OncePerRequestFilter {
       } else {
         chain.doFilter(request, response);
         // A rejection that rolls back is not stored, because a retry may succeed.
-        if (isStorable(response.getStatus()) && !transaction.isRollbackOnly()) {
+        if (isStorable(request, response.getStatus()) && !transaction.isRollbackOnly()) {
           responses.store(keyed.key(), responseOf(keyed, response));
         }
         // A rejection has changed nothing but the rejected reports.
@@ -104,8 +106,11 @@ class IdempotencyFilter extends OncePerRequestFilter {
   }
 
   /** Successes and rejections that depend on stored state; never invalid requests or failures. */
-  private static boolean isStorable(int status) {
-    return status < 300 || status == 404 || status == 409;
+  private static boolean isStorable(HttpServletRequest request, int status) {
+    boolean hasRoute =
+        request.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE)
+            instanceof HandlerMethod;
+    return hasRoute && (status < 300 || status == 404 || status == 409);
   }
 
   private static StoredResponses.Response responseOf(

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A report that was rejected, with the problem of its latest attempt. It has no personal data.
  *
- * @param kind payment, refund, shipment, email, or confirmation for an order with payLater; from
- *     the shop's outbox also order, correction or unknown
+ * @param kind payment, refund, shipment, email, or confirmation for an order with payLater; unknown
+ *     for an unknown path or type of row; from the shop's outbox also order or correction
  * @param orderId set if the request's path had one
  * @param reference of a refund or shipment; KIND/KEY of an email
  * @param emailReference the reference in the request of an email

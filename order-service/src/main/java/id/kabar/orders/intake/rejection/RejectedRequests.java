@@ -7,8 +7,12 @@ import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.RejectionListener;
 import id.kabar.orders.security.Caller;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -21,6 +25,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.StringUtils;
+import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** Passes the outcomes of the shop's requests to {@link RejectedReports}. */
@@ -29,7 +35,11 @@ public class RejectedRequests implements RejectionListener {
 
   private static final Logger log = LoggerFactory.getLogger(RejectedRequests.class);
 
-  private static final Set<Integer> REJECTED = Set.of(400, 404, 409, 413, 415, 422);
+  private static final Set<Integer> REJECTED = Set.of(400, 404, 405, 406, 409, 413, 415, 422);
+  private static final Set<String> WITH_BODY = Set.of("POST", "PUT", "PATCH");
+
+  /** Of the longest route of a report. */
+  private static final int MAX_SEGMENTS = 3;
 
   private final RejectedReports reports;
   private final Caller caller;
@@ -58,26 +68,41 @@ public class RejectedRequests implements RejectionListener {
 
   @Override
   public void rejected(HttpServletRequest request, ProblemDetail problem) {
-    if (request.getMethod().equals("POST")
+    if ((WITH_BODY.contains(request.getMethod()) || problem.getStatus() == 405)
         && REJECTED.contains(problem.getStatus())
         && !Problem.REQUEST_IN_PROGRESS.type().equals(problem.getType())) {
-      reportOf(request).ifPresent(report -> forTheShop(() -> add(report, problem)));
+      forTheShop(() -> reportOf(request, problem).ifPresent(report -> add(report, problem)));
     }
   }
 
-  /** A filter or the media type can reject a request before Spring MVC has chosen its method. */
-  private Optional<Report> reportOf(HttpServletRequest request) {
-    PathContainer path = PathContainer.parsePath(request.getRequestURI());
-    for (var route : routes.getObject().getHandlerMethods().entrySet()) {
-      ReportRoute report = route.getValue().getMethodAnnotation(ReportRoute.class);
-      var patterns = requireNonNull(route.getKey().getPathPatternsCondition());
-      var match = report == null ? null : patterns.getFirstPattern().matchAndExtract(path);
-      if (report != null && match != null) {
-        return Report.ofRejected(
-            report.value(), match.getUriVariables().get("id"), BodyLimit.bodyOf(request));
+  /** Finds the route that the shop meant, because Spring MVC may have chosen none. */
+  private Optional<Report> reportOf(HttpServletRequest request, ProblemDetail problem) {
+    byte[] body = BodyLimit.bodyOf(request);
+    var all = routes.getObject().getHandlerMethods().entrySet();
+    for (PathContainer path : intendedPaths(request.getServletPath())) {
+      for (var route : all) {
+        var patterns = requireNonNull(route.getKey().getPathPatternsCondition());
+        var match = patterns.getFirstPattern().matchAndExtract(path);
+        if (match != null
+            && route.getKey().getMethodsCondition().getMethods().contains(RequestMethod.POST)) {
+          return Optional.ofNullable(route.getValue().getMethodAnnotation(ReportRoute.class))
+              .flatMap(
+                  it -> Report.ofRejected(it.value(), match.getUriVariables().get("id"), body));
+        }
       }
     }
-    return Optional.empty();
+    return problem.getStatus() == 404 ? Report.ofUnknownPath(body) : Optional.empty();
+  }
+
+  /** The endings of a path, longest first, in lower case, without extra slashes, also in plural. */
+  private static List<PathContainer> intendedPaths(String path) {
+    List<String> segments =
+        List.of(StringUtils.tokenizeToStringArray(path.toLowerCase(Locale.ROOT), "/"));
+    return IntStream.range(Math.max(0, segments.size() - MAX_SEGMENTS), segments.size())
+        .mapToObj(first -> "/" + String.join("/", segments.subList(first, segments.size())))
+        .flatMap(ending -> Stream.of(ending, ending + "s"))
+        .map(ending -> PathContainer.parsePath(ending.replace("%", "%25")))
+        .toList();
   }
 
   /** Under an Idempotency-Key, the request's transaction is still open, and may be doomed. */
@@ -90,7 +115,7 @@ public class RejectedRequests implements RejectionListener {
 
   private void forTheShop(Runnable update) {
     try {
-      if (caller.isShop()) {
+      if (caller.mayReport()) {
         update.run();
       }
     } catch (DataAccessException | TransactionException e) { // the response is right all the same

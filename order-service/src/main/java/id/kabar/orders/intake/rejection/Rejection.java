@@ -25,12 +25,10 @@ record Rejection(int status, String type, String detail, List<InvalidField> erro
                 && problem.getProperties().get("errors") instanceof List<?> all
             ? all.stream().limit(MAX_ERRORS).map(it -> withSafeName((InvalidField) it)).toList()
             : List.of();
-    // The detail of a 415 quotes a header.
-    String detail = problem.getStatus() == 415 ? problem.getTitle() : problem.getDetail();
     return new Rejection(
         problem.getStatus(),
         String.valueOf(problem.getType()),
-        StringUtils.truncate(requireNonNullElse(detail, ""), MAX_DETAIL),
+        StringUtils.truncate(requireNonNullElse(problem.getDetail(), ""), MAX_DETAIL),
         errors);
   }
 

@@ -45,6 +45,9 @@ public record Report(
   public static final String SHIPMENT = "shipment";
   public static final String EMAIL = "email";
 
+  /** Of a request whose path resembles no route. */
+  private static final String UNKNOWN = "unknown";
+
   private static final Set<String> FIELDS =
       Set.of("orderNumber", "reference", "payLater", "kind", "key", "customerEmail", "to");
 
@@ -94,6 +97,15 @@ public record Report(
         id == null
             ? of(kind, fields)
             : of(kind, UUID.fromString(id), null, referenceOf(kind, fields)));
+  }
+
+  /** Returns nothing unless the body identifies an email or an order. */
+  static Optional<Report> ofUnknownPath(byte[] body) {
+    Map<String, String> fields = topLevelFields(body);
+    return fields.containsKey("key")
+        ? Optional.of(of(EMAIL, fields))
+        : Optional.ofNullable(fields.get("orderNumber"))
+            .map(number -> new Report(UNKNOWN, null, number, fields.get("reference")));
   }
 
   /** Unlike a request, every row counts, because no caller sees its rejection. */

@@ -9,13 +9,17 @@ import id.kabar.orders.WholeService;
 import id.kabar.orders.intake.origin.RowKey;
 import id.kabar.orders.shopoutbox.report.GivenRows;
 import id.kabar.orders.shopoutbox.report.Reports;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -162,6 +166,122 @@ class RejectedReportsIT {
     String valid = invalid.replace("-1}", "1}");
     assertThat(shop.post("/payments", valid, "Idempotency-Key", number).status()).isEqualTo(201);
     assertThat(open()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          POST   | //payments            |                          | payment | two slashes
+          POST   | /payments/            |                          | payment | ends in a slash
+          POST   | /hidden/v1/payments   |                          | payment | base URL
+          POST   | /Payment              |                          | payment | base URL
+          POST   | /hidden@example.com   |                          | unknown | base URL
+          POST   | /                     |                          | unknown | base URL
+          PUT    | /payments             |                          | payment | POST
+          hidden | /payments             |                          | payment | POST
+          PUT    | /payments/            |                          | payment | ends in a slash
+          POST   | /payments             | Accept hidden/html       | payment | Accept: application/json
+          POST   | /payments             | Content-Type text/hidden | payment | Content-Type: application/json
+          POST   | /payments             | Content-Type hidden      | payment | Content-Type: application/json
+          """)
+  void misdirectedPaymentNamesTheCauseAndIsKeptUntilItSucceeds(
+      String method,
+      String path,
+      @Nullable String header,
+      String kind,
+      String cause,
+      CapturedOutput log) {
+    String payment = PAYMENT.replace('\'', '"').formatted(number, 1);
+    var request =
+        shop.request(shop.port(), path)
+            .headers("Content-Type", "application/json", "Idempotency-Key", number)
+            .method(method, BodyPublishers.ofString(payment));
+    if (header != null) {
+      request.setHeader(header.split(" ", 2)[0], header.split(" ", 2)[1]);
+    }
+
+    assertThat(List.of(shop.send(request), shop.send(request)))
+        .allSatisfy(it -> assertThat(it.text("detail")).contains(cause));
+
+    assertThat(open()).singleElement().asString().contains("\"attempts\":2", cause);
+    assertThat(open().findValuesAsString("kind")).containsExactly(kind);
+    assertThat(
+            open() + log.getOut().lines().filter(it -> it.contains(" WARN ")).toList().toString())
+        .doesNotContain("hidden");
+    assertThat(shop.post("/payments", payment, "Idempotency-Key", number).status()).isEqualTo(201);
+    assertThat(open()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          /refunds             | 'reference': 'R', 'amount': 1
+          /orders/ID/refunds   | 'reference': 'R', 'amount': 1
+          /shipments           | 'reference': 'P'
+          /orders/ID/shipments | 'reference': 'P'
+          /cancellations       | 'notify': true
+          /emails              | 'kind': 'notice', 'key': '%1$s'
+          """)
+  void everyMisdirectedReportIsResolvedByItsRepetition(String route, String fields) {
+    String path = route.replace("ID", shop.report("/payments", PAYMENT, number, 1).text("id"));
+    String body = ("{'orderNumber': '%1$s', " + fields + "}").replace('\'', '"').formatted(number);
+
+    assertThat(shop.post("/" + path, body).status()).isEqualTo(404);
+    assertThat(shop.post(path + "/", body).status()).isEqualTo(404);
+    assertThat(shop.post("/hook", body).status()).isEqualTo(404);
+    assertThat(shop.post(path, body, "Accept", "text/html").status()).isEqualTo(406);
+
+    assertThat(open().findValues("attempts").stream().mapToInt(JsonNode::asInt).sum()).isEqualTo(4);
+    assertThat(shop.post(path, body).status()).isLessThan(300);
+    assertThat(open()).isEmpty();
+  }
+
+  @Test
+  void reportToAnUnknownPathIsNotResolvedByAnotherReportOfItsOrder() {
+    shop.report("/hook", PAYMENT, number, 1);
+    shop.report("/hook", "{'orderNumber': '%s', 'reference': 'A'}", number);
+
+    shop.report("/payments", PAYMENT, number, 1);
+    shop.report("/shipments", "{'orderNumber': '%s', 'reference': 'B'}", number);
+
+    assertThat(open().findValuesAsString("reference")).containsExactly("A");
+  }
+
+  @Test
+  void misdirectedEmailWithALargeFileIsRejectedForItsPath() {
+    String email =
+        "{'orderNumber': '%s', 'kind': 'a', 'key': '%1$s', 'attachments': [{'name': 'a.txt', 'contentType': 'text/plain', 'content': '%s'}]}";
+
+    assertThat(shop.report("//emails", email, number, "YWFh".repeat(200_000)).text("detail"))
+        .contains("two slashes");
+    assertThat(open()).hasSize(1);
+  }
+
+  @Test
+  void postThatARedirectTurnedIntoGetIsKept() {
+    assertThat(shop.get("/cancellations").text("detail")).contains("POST", "redirect");
+
+    assertThat(shop.get("/rejected-reports").json().at("/reports/0"))
+        .asString()
+        .contains("cancellation", "method-not-allowed");
+  }
+
+  @Test
+  void misdirectedRequestsThatAreNoReportsAreNotKept() {
+    String before = shop.get("/rejected-reports").text("open");
+
+    shop.report("//orders", PAYMENT, number, 1);
+    shop.report("/corrections/", PAYMENT, number, 1);
+    shop.post("/hook", "{}");
+    shop.get("/emails/");
+    shop.get("/emails", "Accept", "text/html");
+
+    assertThat(shop.get("/rejected-reports").text("open")).isEqualTo(before);
   }
 
   @Test
