@@ -921,7 +921,10 @@ language sql stable as $$
            case when awaits_provider
                 then d.last_failed_at + least(backoff * (power(2, least(d.redrives, 20)) - 1), max_backoff)
            end,
-           coalesce(obstacle, case when quarantined then 'TOO_MANY_REPLAYS' end),
+           -- Not a part of "obstacle", so that a caller who needs only next_actor is spared the function's look-ups.
+           case when d.state = 'OPEN' and is_reported_failure(d.cause) and may_have_lost_resend(d.event_id) then 'OUTCOME_UNKNOWN'
+                else coalesce(obstacle, case when quarantined then 'TOO_MANY_REPLAYS' end)
+           end,
            d.reason,
            case when obstacle in ('NOT_OPEN', 'ALREADY_SENT', 'ALREADY_RESENT') or p.state = 'ERASED' then 'NOBODY'
                 when obstacle = 'ON_ITS_WAY' or awaits_provider
@@ -1250,8 +1253,8 @@ where case
         e.unknown_since, e.overridden_unknown_since,
         (select min(at) from attempt where event_id = e.event_id and outcome_unknown))
     when r.message_id <> '' and r.message_id = btrim(e.provider_message_id, '<>') then true
-    -- A report can overtake the provider's response only briefly.
-    when r.received_at < greatest(e.created_at, e.last_failed_at, e.sent_at - interval '10 s') then false
+    -- A report can overtake the provider's response only briefly. After a restore, the send can precede the ledger row.
+    when r.received_at < least(e.sent_at, greatest(e.created_at, e.last_failed_at, e.sent_at - interval '10 s')) then false
     when '' in (r.message_id, e.provider_message_id) then true
     -- A mail server may reply with another id than its reports use, so its id counts only once a report has repeated it.
     else coalesce(e.provider, 'smtp') = 'smtp' and not exists (
@@ -1608,6 +1611,27 @@ begin atomic
     end;
 end;
 
+-- Whether an email has a reported failure that is neither resolved nor resent, and is from before the end of a period
+-- that a restore has lost. A resend may have arrived in that period. This is derived when reading, because a report can
+-- arrive before the restore is detected.
+create function may_have_lost_resend(event uuid) returns boolean language plpgsql stable set enable_seqscan = off as $$
+begin
+    if (select lost_until is null from ledger_checkpoint where only_row) then
+        return false;
+    end if;
+    return exists (
+        select
+        from dead_letter d
+        left join lateral (select * from processed_event where event_id = event offset 0) p on true
+        where d.event_id = event and is_reported_failure(d.cause) and d.state <> 'RESOLVED'
+          -- Each of these times can be the only one that the restore has left. Without the pruned ledger row, only the
+          -- arrival is known, which the recovery may have delayed.
+          and exists (select from possibly_sent_since(event, least(
+                  p.paid_at, p.received_at, p.sent_at, (select min(at) from delivery_report where event_id = event),
+                  case when p.event_id is null then d.email_received_at - interval '7 days' end))))
+       and not is_resent(event);
+end $$;
+
 -- Gives an unknown outcome to an email in the inbox whose record a restore may have lost, and returns whether it did.
 -- It revokes a claim, whose owner would otherwise clear the mark with its result.
 create function mark_possibly_sent(event uuid, earliest timestamptz) returns boolean language plpgsql as $$
@@ -1739,19 +1763,19 @@ begin
     return null;
 end $$;
 
--- Since when emails wait for the outcomes in the shop's outbox, or null if they do not. An unreadable outbox delays
--- them for at most an hour.
+-- Since when operators' resends and the mailbox's bounces wait for the outcomes in the shop's outbox, or null if they
+-- do not. An unreadable outbox delays them for at most an hour.
 create function outcomes_awaited_since() returns timestamptz language sql stable
 return (select wanted_at from outcome_recovery where wanted_at > now() - interval '1 hour');
 
 -- Whether claim.sql must postpone an email with an unknown outcome until the outcomes in the shop's outbox have been
--- read.
+-- read. The wait also ends when its idempotency key expires, because it then becomes a dead letter.
 create function waits_for_restored_outcome(unknown_since timestamptz, unknown_provider text, key_windows json) returns boolean
 language plpgsql stable as $$
 begin
     -- After a restore, the email would be repeated under its idempotency key. It waits for the outcome in its row of
     -- the shop's outbox, which may say that it was discarded.
-    return unknown_since <= outcomes_awaited_since()
+    return unknown_since <= (select wanted_at from outcome_recovery where only_row)
            and idempotency_key_is_valid(unknown_since, unknown_provider, key_windows);
 end $$;
 

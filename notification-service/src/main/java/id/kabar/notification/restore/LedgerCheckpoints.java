@@ -4,7 +4,6 @@ import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,9 +27,6 @@ public class LedgerCheckpoints {
 
   private static final String IS_BEING_CHECKED =
       SqlFile.read(LedgerCheckpoints.class, "is-being-checked.sql");
-
-  private static final String RESTORED_SINCE =
-      "select greatest(rewound_at, restore_declared_at) >= cast(:time as timestamptz) from ledger_checkpoint";
 
   private static final String CONFIRM =
       SqlFile.read(LedgerCheckpoints.class, "confirm-checkpoint.sql");
@@ -105,13 +101,6 @@ public class LedgerCheckpoints {
   public boolean isBeingChecked() {
     return statements
         .query(IS_BEING_CHECKED, Map.of("seen", requiredPosition()), (row, _) -> row.getBoolean(1))
-        .getFirst();
-  }
-
-  /** Whether a restore was detected or declared at this time or later. */
-  public boolean wasRestoredSince(Instant time) {
-    return statements
-        .query(RESTORED_SINCE, Map.of("time", time.toString()), (row, _) -> row.getBoolean(1))
         .getFirst();
   }
 

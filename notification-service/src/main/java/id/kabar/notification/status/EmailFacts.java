@@ -188,11 +188,17 @@ public record EmailFacts(
             || openDeadLetter().filter(open -> open.cause() == Cause.OUTCOME_UNKNOWN).isPresent());
   }
 
-  /**
-   * Whether sending it again needs a confirmation. A bounce names only the event id, so it cannot
-   * show that both copies of a repeated email have failed.
-   */
+  /** Whether sending it again needs a confirmation. */
   public boolean risksDuplicate() {
+    return hasAttemptInDoubt()
+        || (stored != null && stored.resendMayBeLost() && !situation().isSuccess());
+  }
+
+  /**
+   * Whether one of its own attempts may have arrived. A bounce names only the event id, so it
+   * cannot show that both copies of a repeated email have failed.
+   */
+  public boolean hasAttemptInDoubt() {
     return mayHaveArrived()
         || (stored != null && stored.repeatedInDoubt() && !isUnsent() && !situation().isSuccess());
   }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcomeUnknown whether the provider may have accepted an attempt
  * @param repeatedInDoubt whether it was repeated after an unknown outcome, without a valid
  *     idempotency key
+ * @param resendMayBeLost whether it has a reported failure, and a restore may have lost its resend
  * @param confirmedBy who confirmed that it arrived
  * @param refusalShared whether it is in the inbox after a refusal that other recipients got too
  * @param discardAudited whether its dead letter is discarded with an audit entry, and not by a
@@ -58,6 +59,7 @@ public record StoredEmail(
     boolean superseded,
     boolean outcomeUnknown,
     boolean repeatedInDoubt,
+    boolean resendMayBeLost,
     @Nullable String confirmedBy,
     boolean senderReplaced,
     boolean refusalShared,

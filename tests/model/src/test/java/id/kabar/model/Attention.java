@@ -3,7 +3,6 @@ package id.kabar.model;
 import id.kabar.model.Faults.Fault;
 import id.kabar.model.Report.State;
 import id.kabar.model.SimulatedProvider.Message;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -71,12 +70,6 @@ final class Attention {
       } else {
         Guarantee.FINISHED_OUTCOME_STAYS.require(!finished.contains(row.id()), row::toString);
       }
-    }
-    // Limit: emails wait only an hour for the table's outcomes.
-    if (!leftToPerson.isEmpty()
-        && restoredAt.plus(Duration.ofHours(1)).isBefore(world.time.instant())
-        && ledgerHas("outcome_recovery where wanted_at is not null")) {
-      leftToPerson = List.of();
     }
   }
 

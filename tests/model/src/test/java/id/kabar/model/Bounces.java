@@ -51,10 +51,17 @@ final class Bounces {
             && !latest.key().equals(report.eventId())
             && guarantees.duplicates.hasArrived(latest)
             && !guarantees.ledger.hasOpenBounce(email);
+    // Limit: a bounce whose resend is lost opens a dead letter, unless its row has resolved that.
+    boolean mayOpen = !guarantees.ledger.hasBounceResolvedSince(report.eventId(), report.at());
+    guarantees.resends.noteFailureReported(email);
     Object reader = world.notificationService.beans().getBean("mailboxReports");
     invokeMethod(reader, "add", report);
     guarantees.ledger.check(); // reads the dead letters again
     Guarantee.RESENT_BOUNCE_STAYS_CLOSED.require(
-        !closedByResend || !guarantees.ledger.hasOpenBounce(email), report::toString);
+        !closedByResend
+            || !guarantees.ledger.hasOpenBounce(email)
+            || (mayOpen
+                && guarantees.views.bouncesNeedConfirmation(guarantees.ledger.bounces(email))),
+        report::toString);
   }
 }

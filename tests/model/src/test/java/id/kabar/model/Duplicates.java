@@ -82,6 +82,13 @@ final class Duplicates {
     return !notArrived.contains(message);
   }
 
+  /** Limit: a ledger that has lost one copy may take its bounce for that of the only copy. */
+  boolean isKnownToHaveArrived(Message message) {
+    return hasArrived(message)
+        && lostByLedger.stream()
+            .noneMatch(each -> each.key().equals(message.key()) && !hasArrived(each));
+  }
+
   void checkCopy(Message copy, Report report) {
     long times =
         world.provider.copies().stream()

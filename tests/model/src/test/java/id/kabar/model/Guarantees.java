@@ -40,7 +40,7 @@ final class Guarantees {
     expiredData = new ExpiredData(world, shop, views, ledger);
     brands = new Brands(world, views);
     messages = new Messages(world, shop, views, ledger);
-    resends = new Resends(world, shop, ledger, duplicates);
+    resends = new Resends(world, shop, ledger, duplicates, views);
     history = new TableHistory(world, shop, ledger, resends);
     attention = new Attention(world, shop, ledger, views, faults);
     privacy = new Privacy(world, shop);

@@ -118,8 +118,26 @@ final class Ledger {
   }
 
   boolean hasOpenBounce(EmailName email) {
+    return !bounces(email).isEmpty();
+  }
+
+  /** The ids of the email and its resends that have an open dead letter from a delivery report. */
+  List<UUID> bounces(EmailName email) {
     return open.stream()
-        .anyMatch(each -> nameOf(each.eventId()).equals(email) && BOUNCES.contains(each.code()));
+        .filter(each -> nameOf(each.eventId()).equals(email) && BOUNCES.contains(each.code()))
+        .map(DeadLetter::eventId)
+        .toList();
+  }
+
+  boolean hasBounceResolvedSince(UUID email, Instant time) {
+    return !ids(
+            """
+            select event_id from dead_letter
+            where event_id = ? and is_reported_failure(cause) and state = 'RESOLVED' and settled_at >= cast(? as timestamptz)
+            """,
+            email,
+            time.toString())
+        .isEmpty();
   }
 
   List<UUID> recordedAsSent() {

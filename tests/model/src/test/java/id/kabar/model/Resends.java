@@ -19,6 +19,7 @@ final class Resends {
   private final Shop shop;
   private final Ledger ledger;
   private final Duplicates duplicates;
+  private final Views views;
 
   /** The resends that Kabar has had the time to record in their rows. */
   private final Set<Message> inTable = new HashSet<>();
@@ -28,11 +29,15 @@ final class Resends {
   /** One entry for each forgotten resend that no person has repeated yet. */
   private final List<EmailName> repeatable = new ArrayList<>();
 
-  Resends(World world, Shop shop, Ledger ledger, Duplicates duplicates) {
+  /** The emails with a failure that was reported while the ledger lacked one of their resends. */
+  private final Set<EmailName> failedWithoutResend = new HashSet<>();
+
+  Resends(World world, Shop shop, Ledger ledger, Duplicates duplicates, Views views) {
     this.world = world;
     this.shop = shop;
     this.ledger = ledger;
     this.duplicates = duplicates;
+    this.views = views;
   }
 
   void noteTableUpdated() {
@@ -60,6 +65,14 @@ final class Resends {
           repeatable.add(resend.email());
         }
       }
+    }
+  }
+
+  void noteFailureReported(EmailName email) {
+    List<UUID> received = ledger.received();
+    if (accepted().stream()
+        .anyMatch(each -> each.email().equals(email) && !received.contains(each.key()))) {
+      failedWithoutResend.add(email);
     }
   }
 
@@ -117,11 +130,18 @@ final class Resends {
   void checkAfterRecovery() {
     for (Message resend : accepted()) {
       if (inTable.contains(resend) && isTheOnlyArrival(resend)) {
+        // Limit: a row does not show whether its email or a resend has arrived, so a failure that
+        // is reported after the loss counts. Another email must then need a confirmation.
+        boolean reportedAgain = failedWithoutResend.contains(resend.email());
         Guarantee.RESENT_BOUNCE_STAYS_CLOSED.require(
-            !ledger.hasOpenBounce(resend.email()), resend.email()::toString);
+            !ledger.hasOpenBounce(resend.email())
+                || (reportedAgain && views.bouncesNeedConfirmation(ledger.bounces(resend.email()))),
+            resend.email()::toString);
         String outcome = outcomeOf(resend);
         Guarantee.ROW_HAS_ITS_OUTCOME.require(
-            outcome.isEmpty() || outcome.startsWith("sent "),
+            outcome.isEmpty()
+                || outcome.startsWith("sent ")
+                || (reportedAgain && outcome.startsWith("failed ")),
             () -> resend.email() + " was resent, but is " + outcome);
       }
     }

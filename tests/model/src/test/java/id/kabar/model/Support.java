@@ -236,7 +236,7 @@ final class Support {
               Guarantee.SUPPORT_CLOSES_ONLY_REJECTIONS.require(
                   world.provider.accepted().stream()
                       .filter(each -> each.key().equals(id))
-                      .noneMatch(guarantees.duplicates::hasArrived),
+                      .noneMatch(guarantees.duplicates::isKnownToHaveArrived),
                   () -> guarantees.ledger.nameOf(id) + " has arrived");
               Guarantee.VIEWS_AGREE.require(
                   guarantees.views.list("attention=true").stream()

@@ -147,6 +147,35 @@ final class Views {
         .single();
   }
 
+  /** Whether both a replay and the support page warn that another copy may have arrived. */
+  boolean bouncesNeedConfirmation(List<UUID> emails) {
+    return world
+        .notificationService
+        .get("/dead-letters?state=OPEN&limit=500")
+        .required("letters")
+        .valueStream()
+        .filter(letter -> emails.contains(UUID.fromString(letter.required("eventId").asString())))
+        .allMatch(letter -> obstacleOf(letter).equals("OUTCOME_UNKNOWN") && pageWarnsOf(letter));
+  }
+
+  private boolean pageWarnsOf(JsonNode letter) {
+    return world
+        .notificationService
+        .get("/orders/" + letter.required("orderId").asString())
+        .required("emails")
+        .valueStream()
+        .filter(email -> email.required("id").equals(letter.get("eventId")))
+        .anyMatch(email -> email.required("mayHaveArrived").asBoolean());
+  }
+
+  private String obstacleOf(JsonNode letter) {
+    return world
+        .notificationService
+        .get("/dead-letters/" + letter.required("id"))
+        .at("/obstacle/reason")
+        .asString("");
+  }
+
   private void checkFilter(String filter, List<UUID> expected) {
     requireSame(filter, list(filter).stream().map(Views::idOf).toList(), expected);
   }
@@ -161,7 +190,7 @@ final class Views {
           // The dead letter of a bounce shows this doubt as the obstacle to its replay.
           boolean bouncedCopy =
               Ledger.BOUNCES.contains(letter.required("cause").asString())
-                  && wasReplayedInDoubt(email);
+                  && (wasReplayedInDoubt(email) || obstacleOf(letter).equals("OUTCOME_UNKNOWN"));
           requireSame(
               "the page of " + letter,
               email.required("mayHaveArrived").asBoolean(),

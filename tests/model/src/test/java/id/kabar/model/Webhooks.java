@@ -26,6 +26,7 @@ final class Webhooks {
               if (kind != ReportKind.DELIVERED) {
                 guarantees.duplicates.noteNotArrived(message);
                 guarantees.faults.note(message.email(), Fault.NOT_ARRIVED);
+                guarantees.resends.noteFailureReported(message.email());
               }
               add(message.id(), message.key(), kind);
             });

@@ -97,7 +97,7 @@ record Advice(String summary, List<EmailAction> actions) {
               : "It was not sent, because a correction of the address failed or was lost; enter the right address, even if it is the same.";
       case REPLACED -> replaced(email);
       case DISCARDED ->
-          email.risksDuplicate()
+          email.hasAttemptInDoubt()
               ? "It may have arrived, and an operator decided not to send it again."
               : email
                   .discardedRejection()

@@ -55,7 +55,7 @@ record BounceDiagnostic(
             "The mailbox was read, except for the messages with the UIDs "
                 + StringUtils.truncate(uids.toString())
                 + ", which may be bounces.",
-            "The mail server's log shows why it fails to return them. Repair or delete them; Kabar retries each for three days.");
+            "The mail server's log shows why it fails to return them. Kabar retries each for three days. Before you delete one, check whether it is a bounce.");
   }
 
   /** Not a warning, because the emails are sent all the same. */

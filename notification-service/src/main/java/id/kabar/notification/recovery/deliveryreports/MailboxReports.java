@@ -39,8 +39,11 @@ public class MailboxReports {
 
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-  /** By default, fail2ban bans a host after five failed logins in ten minutes, also for SMTP. */
-  private static final Duration AFTER_REJECTED_LOGIN = Duration.ofMinutes(15);
+  /**
+   * By default, fail2ban bans a host after five failed logins in ten minutes, also for SMTP.
+   * Microsoft 365 usually throttles a client for five minutes.
+   */
+  private static final Duration BACKOFF = Duration.ofMinutes(15);
 
   private final BounceMailbox mailbox;
   private final DeliveryReports reports;
@@ -102,9 +105,7 @@ public class MailboxReports {
   }
 
   private Duration interval() {
-    return failure().filter(Unreadable::isRejectedLogin).isPresent()
-        ? AFTER_REJECTED_LOGIN
-        : INTERVAL;
+    return failure().filter(Unreadable::needsBackoff).isPresent() ? BACKOFF : INTERVAL;
   }
 
   /** Whether a poll has ended since the start. */
@@ -146,27 +147,33 @@ public class MailboxReports {
     String server = ledger.read().server();
     Instant start = clock.instant();
     skipped = false;
-    Position next =
-        mailbox.read(
-            server.equals(ledgerServer) ? position : Position.START,
-            readUntil.minus(LOOK_BACK),
-            report -> report.ifPresentOrElse(this::add, unused::increment));
-    if (!skipped) {
-      advanceTo(next, start);
-      ledgerServer = server;
+    try {
+      Position next =
+          mailbox.read(
+              server.equals(ledgerServer) ? position : Position.START,
+              readUntil.minus(LOOK_BACK),
+              report -> report.ifPresentOrElse(this::add, unused::increment));
+      advanceTo(next, server, start);
+    } catch (Unreadable e) {
+      e.reached().ifPresent(reached -> advanceTo(reached, server, start));
+      throw e;
+    }
+    if (!skipped && passedOver().isEmpty()) { // or a message could become too old for its retries
+      readUntil = start;
     }
   }
 
-  private void advanceTo(Position next, Instant pollStart) {
+  private void advanceTo(Position next, String server, Instant pollStart) {
+    if (skipped) {
+      return;
+    }
     if (!passedOver().containsAll(next.passedOver())) {
       log.warn(
           "Passed over the unreadable messages {} in the mailbox of bounces", next.passedOver());
       retryUntil = pollStart.plus(LOOK_BACK);
     }
     position = pollStart.isAfter(retryUntil) ? next.withoutRetries() : next;
-    if (passedOver().isEmpty()) { // otherwise a message could become too old for its retries
-      readUntil = pollStart;
-    }
+    ledgerServer = server;
   }
 
   private void fail(Unreadable cause) {
@@ -176,14 +183,12 @@ public class MailboxReports {
     failure = cause;
   }
 
-  /** A restore can lose a report together with its resend, so an earlier bounce is not added. */
+  /** A bounce waits for the recovery of a restored ledger, which may still lack its email. */
   void add(DeliveryReport report) {
     transaction.executeWithoutResult(
         _ -> {
           if (ledger.isBeingChecked()) {
             skipped = true;
-          } else if (ledger.wasRestoredSince(report.at())) {
-            log.info("Skipped a bounce of event {} from before a restore", report.eventId());
           } else {
             reports.add(List.of(report), report.at().plus(CLOCK_SKEW));
           }

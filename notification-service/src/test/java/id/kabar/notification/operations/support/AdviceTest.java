@@ -70,6 +70,7 @@ class AdviceTest {
           BOUNCED     | BOUNCED              | 5.1.1             | unavailable  | ADDRESS_UNKNOWN | does not exist      | []
           DEAD_LETTER | REJECTED             | 5.1.1             | forced       | ADDRESS_UNKNOWN | does not exist      | [CORRECT_ADDRESS]
           BOUNCED     | BOUNCED              | 5.2.2             | forced       | MAILBOX_FULL    | another copy        | [SEND_AGAIN]
+          BOUNCED     | BOUNCED              | 5.2.2             | restored     | MAILBOX_FULL    | another copy        | [SEND_AGAIN, MARK_HANDLED]
           BOUNCED     | BOUNCED              | 5.1.1             | forced private | ADDRESS_UNKNOWN | another copy      | [SEND_AGAIN]
           BOUNCED     |                      |                   | none         | DISCARDED       | an operator decided | [SEND_AGAIN]
           DISCARDED   |                      |                   | unknown      | DISCARDED       | may have arrived    | []
@@ -143,6 +144,7 @@ class AdviceTest {
             false,
             circumstance.equals("unknown"),
             circumstance.startsWith("forced"),
+            circumstance.equals("restored"),
             null,
             false,
             circumstance.equals("shared"),

@@ -2,7 +2,6 @@ package id.kabar.notification.provider.bounces;
 
 import static org.mockito.Mockito.mock;
 
-import id.kabar.testservers.DovecotImap;
 import id.kabar.testservers.Postfix;
 
 /** Creates the reader of a mailbox without a running service. */
@@ -10,8 +9,8 @@ public final class GivenMailbox {
 
   private GivenMailbox() {}
 
-  public static BounceMailbox of(DovecotImap server, String password) {
-    String url = "imap://localhost:" + server.port();
+  public static BounceMailbox of(int port, String password) {
+    String url = "imap://localhost:" + port;
     return new BounceMailbox(
         new BounceSettings(url, Postfix.USERNAME, password, null), mock(), mock());
   }

@@ -66,11 +66,11 @@ final class LossyRelay implements AutoCloseable {
     }
   }
 
-  private interface Transfer {
+  interface Transfer {
     void run() throws IOException;
   }
 
-  private static Thread inBackground(Transfer transfer) {
+  static Thread inBackground(Transfer transfer) {
     return Thread.startVirtualThread(
         () -> {
           try {

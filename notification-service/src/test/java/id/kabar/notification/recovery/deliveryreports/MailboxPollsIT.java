@@ -35,6 +35,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.FileSystemUtils;
@@ -93,6 +95,61 @@ class MailboxPollsIT {
     await().until(() -> failedLogin.matcher(dovecot.log()).results().count() == 2);
   }
 
+  /** The first two rejections are those of Microsoft 365. */
+  @ParameterizedTest
+  @CsvSource({
+    "BODY.PEEK, NO Request is throttled. Suggested Backoff Time: 299910 milliseconds, 1",
+    "BODY.PEEK, BAD Request is throttled. Suggested Backoff Time: 89117 milliseconds, 1",
+    "FETCH,     NO Later,                                                             2",
+    "FETCH,     BAD Later,                                                            2"
+  })
+  void throttledPollPassesOverNothingAndContinuesAfterFifteenMinutes(
+      String command, String rejection, int rejectedCommands) throws IOException {
+    UUID first = bounceArrives();
+    UUID second = bounceArrives();
+    UUID third = bounceArrives();
+    try (var proxy = new ThrottlingProxy(dovecot.port(), command, rejection)) {
+      startInstance(proxy.port(), Postfix.PASSWORD);
+      proxy.quota.set(2); // the headers and one bounce
+
+      pollAfter(MINUTE);
+      pollAfter(Duration.ofMinutes(14));
+
+      assertThat(read).containsExactly(first);
+      assertThat(reports.passedOver()).isEmpty();
+      assertThat(reports.problem()).hasValue("The server is limiting requests.");
+      assertThat(proxy.quota).hasValue(-rejectedCommands);
+
+      proxy.quota.set(3);
+      pollAfter(MINUTE);
+
+      assertThat(read).containsExactly(first, second, third);
+      assertThat(reports.problem()).isEmpty();
+    }
+  }
+
+  @Test
+  void throttledPollKeepsTheMessagesThatItWasToRetry() throws IOException {
+    List<UUID> locked = List.of(lock(bounceArrives()), lock(bounceArrives()));
+    try (var proxy = new ThrottlingProxy(dovecot.port(), "FETCH", "NO Request is throttled.")) {
+      startInstance(proxy.port(), Postfix.PASSWORD);
+      proxy.quota.set(100);
+      pollAfter(MINUTE);
+      for (UUID each : locked) {
+        Files.setPosixFilePermissions(fileOf(each), PosixFilePermissions.fromString("r--r--r--"));
+      }
+
+      proxy.quota.set(2);
+      pollAfter(MINUTE);
+      assertThat(reports.passedOver()).containsExactly(2L);
+
+      proxy.quota.set(2);
+      pollAfter(Duration.ofMinutes(15));
+      assertThat(read).isEqualTo(locked);
+      assertThat(reports.problem()).isEmpty();
+    }
+  }
+
   @Test
   void passesOverAnUnreadableMessageAndReadsItOnceItIsFixed() throws IOException {
     UUID earlier = bounceArrives();
@@ -147,7 +204,7 @@ class MailboxPollsIT {
     Files.delete(maildir);
     Files.move(aside, maildir);
     pollAfter(MINUTE);
-    assertThat(read).containsExactly(first, first, second, third);
+    assertThat(read).containsExactly(first, second, third);
   }
 
   @Test
@@ -170,6 +227,10 @@ class MailboxPollsIT {
   }
 
   private void startInstance(String password) {
+    startInstance(dovecot.port(), password);
+  }
+
+  private void startInstance(int port, String password) {
     Clock clock = mock();
     when(clock.instant()).thenAnswer(_ -> now);
     DeliveryReports stored = mock();
@@ -181,7 +242,7 @@ class MailboxPollsIT {
             })
         .when(stored)
         .add(any(), any());
-    mailbox = GivenMailbox.of(dovecot, password);
+    mailbox = GivenMailbox.of(port, password);
     var transaction = new TransactionTemplate(mock(PlatformTransactionManager.class));
     reports =
         new MailboxReports(mailbox, stored, ledger, transaction, clock, new SimpleMeterRegistry());

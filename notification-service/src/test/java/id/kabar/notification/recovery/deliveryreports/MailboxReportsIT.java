@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -220,18 +221,88 @@ class MailboxReportsIT extends SeveralInstances {
   }
 
   @Test
-  void bounceFromBeforeARestoreIsNotReadAgain() {
-    UUID receipt = pay(orders.paid(), "lost@example.com");
+  void bounceFromBeforeARestoreIsShownAndInvitesNoSecondEmail() {
+    UUID order = orders.paid();
+    UUID receipt = pay(order, "lost@example.com");
     awaitReport(receipt);
-    jdbc.sql("delete from delivery_report where event_id = ?").param(receipt).update();
-    jdbc.sql("update ledger_checkpoint set restore_declared_at = now()").update();
+    restoreLoses(receipt, "delivery_report", "dead_letter");
 
     readFromTheStart();
-    assertThat(reportsOf(receipt)).isEmpty();
 
-    jdbc.sql("update ledger_checkpoint set restore_declared_at = null").update();
+    assertThat(openDeadLettersOf(receipt)).containsExactly("BOUNCED");
+    assertThat(emailOf(order).required("summary").asString())
+        .isEqualTo("This address does not exist, but another copy may have arrived.");
+    assertThat(emailOf(order).required("mayHaveArrived").asBoolean()).isTrue();
+    assertThat(sendAgain(order, receipt, false).text()).contains("may-have-arrived");
+    assertThat(operator.post("/dead-letters/replay", Map.of("orderId", order)).required("refusals"))
+        .hasToString("{\"OUTCOME_UNKNOWN\":1}");
+    orders.showsCorrection(order, "found@example.com");
+    orders.confirmed(order, "found@example.com");
+    var correction = Map.of("to", "found@example.com", "sendFailed", true);
+    operator.call("POST", "/orders/" + order + "/corrections", correction).expect(200);
+    assertThat(jdbc.sql("select from resend where order_id = ?").param(order).query().listOfRows())
+        .isEmpty();
+
+    operator
+        .call("POST", "/orders/" + order + "/emails/" + receipt + "/handled", Map.of())
+        .expect(200);
+    assertThat(emailOf(order).required("summary").asString()).contains("marked as handled");
+    assertThat(sendAgain(order, receipt, false).text()).contains("may-have-arrived");
+    sendAgain(order, receipt, true).expect(200);
+    String resendOfOrder = "select event_id from resend where order_id = ?";
+    awaitSent(List.of(jdbc.sql(resendOfOrder).param(order).query(UUID.class).single()));
+  }
+
+  @Test
+  void bounceThatTheShopsTableHasResolvedStaysClosedWhenItIsReadAgain() {
+    UUID order = orders.paid();
+    UUID receipt = pay(order, "resent@example.com");
+    awaitReport(receipt);
+    restoreLoses(receipt, "finished_email");
+    jdbc.sql("insert into restored_outcome values (?, 'sent')").param(receipt).update();
+
     readFromTheStart();
-    assertThat(reportsOf(receipt)).containsExactly("BOUNCED");
+
+    assertThat(openDeadLettersOf(receipt)).isEmpty();
+    assertThat(emailOf(order).required("situation").asString()).isEqualTo("SENT");
+
+    mailbox.add(FAILED.report(receipt, Instant.now().plusSeconds(5), ReportKind.BOUNCED, ""));
+    assertThat(openDeadLettersOf(receipt)).as("a new bounce").containsExactly("BOUNCED");
+  }
+
+  @Test
+  void bounceDuringTheOutageIsShownIfOnlyTheShopsTableKnowsOfTheSend() {
+    UUID receipt = UUID.randomUUID();
+    restoreLoses(receipt);
+    jdbc.sql(
+            """
+            select add_to_ledger(?, gen_random_uuid(), 'id.kabar.OrderPaid.v1',
+                                 occurred_at => now() - interval '2 hours', failed_at => now())
+            """)
+        .param(receipt)
+        .query()
+        .singleRow();
+    jdbc.sql("insert into restored_outcome values (?, 'sent')").param(receipt).update();
+    Instant now = Instant.now();
+
+    mailbox.add(FAILED.report(receipt, now.minus(Duration.ofHours(3)), ReportKind.BOUNCED, ""));
+    assertThat(openDeadLettersOf(receipt)).as("before its event").isEmpty();
+
+    mailbox.add(FAILED.report(receipt, now.minus(Duration.ofHours(1)), ReportKind.BOUNCED, ""));
+    assertThat(openDeadLettersOf(receipt)).containsExactly("BOUNCED");
+  }
+
+  private void restoreLoses(UUID email, String... tables) {
+    for (String table : tables) {
+      jdbc.sql("delete from " + table + " where event_id = ?").param(email).update();
+    }
+    jdbc.sql("update ledger_checkpoint set restore_declared_at = now(), lost_until = now()")
+        .update();
+  }
+
+  @AfterEach
+  void forgetRestore() {
+    jdbc.sql("update ledger_checkpoint set restore_declared_at = null, lost_until = null").update();
   }
 
   @Test

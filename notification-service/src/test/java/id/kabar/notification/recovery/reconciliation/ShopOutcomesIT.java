@@ -372,6 +372,65 @@ class ShopOutcomesIT {
     assertThat(posted()).containsOnlyKeys(id(fresh));
   }
 
+  @Test
+  void discardedEmailWaitsForItsRowForLongerThanAnHour() {
+    restoreWithUnreadTableSince("2 hours");
+
+    assertThat(store.claim()).isEmpty();
+    assertThat(store.checkpoints.isBeingChecked()).as("operators can act").isFalse();
+
+    tableHas("discarded");
+    restored.read();
+    assertThat(store.texts("select status from email_status('" + id(email) + "')"))
+        .containsExactly("DISCARDED");
+  }
+
+  @Test
+  void waitForAnUnreadTableEndsWithTheIdempotencyKey() {
+    restoreWithUnreadTableSince("25 hours");
+
+    assertThat(store.claimOnly(email).unknown().keyValid()).isFalse();
+  }
+
+  private void restoreWithUnreadTableSince(String age) {
+    store.enqueue(email);
+    rewind();
+    store.run("update outcome_recovery set wanted_at = wanted_at - cast(? as interval)", age);
+    store.run(
+        "update processed_event set unknown_since = unknown_since - cast(? as interval)", age);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 minute | select                                                             | OUTCOME_UNKNOWN
+          1 minute | update dead_letter set cause = 'NOT_SENT_BY_PROVIDER'              | OUTCOME_UNKNOWN
+          1 minute | update dead_letter set state = 'DISCARDED'                         | NOT_OPEN
+          -1 hour  | select                                                             | ADDRESS_REFUSED
+          -1 hour  | update processed_event set paid_at = now() - interval '2 hours'    | OUTCOME_UNKNOWN
+          -1 hour  | update delivery_report set at = now() - interval '2 hours'         | OUTCOME_UNKNOWN
+          -1 hour  | insert into unrecorded_event select event_id, 'epoch' from dead_letter | OUTCOME_UNKNOWN
+          -1 hour  | delete from processed_event                                        | OUTCOME_UNKNOWN
+          -8 days  | delete from processed_event                                        | ADDRESS_REFUSED
+                   | delete from processed_event                                        | ADDRESS_REFUSED
+          """)
+  void bounceOfAnEmailFromBeforeTheLossIsReplayedOnlyByForce(
+      String lostUntil, String change, String refusal) {
+    play("send bounce");
+    store.run("update processed_event set paid_at = now()");
+    store.run(
+        "insert into delivery_report (id, message_id, kind, at, event_id) values ('r', 'm', 'BOUNCED', now(), ?)",
+        id(email));
+    database.execute(change);
+
+    store.run("update ledger_checkpoint set lost_until = now() + cast(? as interval)", lostUntil);
+
+    assertThat(store.texts("select refusal from dead_letter_status(3, 3, '1s', '1s', '{}')"))
+        .containsExactly(refusal);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"REJECTED", "CREDENTIALS_REFUSED", "OUTCOME_UNKNOWN", "UNEXPECTED"})
   void deadLetterNeedsAttentionUntilItIsReplayed(Cause cause) {

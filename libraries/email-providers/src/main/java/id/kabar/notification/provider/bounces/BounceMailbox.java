@@ -3,6 +3,7 @@ package id.kabar.notification.provider.bounces;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.bounces.ImapFolder.Section;
+import id.kabar.notification.provider.bounces.ImapFolder.Throttled;
 import id.kabar.notification.provider.smtp.SmtpLogins;
 import id.kabar.notification.settings.SslBundleSetting;
 import jakarta.mail.AuthenticationFailedException;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.util.MailConnectException;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,17 @@ public class BounceMailbox {
       return new Position(uidValidity, uid, List.of());
     }
 
+    /** The position once the unread messages up to {@code last} are read or passed over. */
+    private Position after(long last, List<Long> failed) {
+      return new Position(
+          uidValidity,
+          Math.max(uid, last),
+          Stream.concat(
+                  failed.stream().filter(each -> each <= last),
+                  passedOver.stream().filter(each -> each > last))
+              .toList());
+    }
+
     private long firstUnread() {
       return passedOver.isEmpty() ? uid + 1 : passedOver.getFirst();
     }
@@ -65,18 +78,30 @@ public class BounceMailbox {
     private static final long serialVersionUID = 1L;
 
     private final String summary;
+    private final transient @Nullable Position reached;
 
     public Unreadable(String summary, Exception cause) {
+      this(summary, cause, null);
+    }
+
+    private Unreadable(String summary, Exception cause, @Nullable Position reached) {
       super(summary + " " + NestedExceptionUtils.getMostSpecificCause(cause).getMessage(), cause);
       this.summary = summary;
+      this.reached = reached;
     }
 
     public String summary() {
       return summary;
     }
 
-    public boolean isRejectedLogin() {
-      return getCause() instanceof AuthenticationFailedException;
+    /** How far the mailbox was read before the failure. */
+    public Optional<Position> reached() {
+      return Optional.ofNullable(reached);
+    }
+
+    /** Whether an early retry could make the server block the client, or block it for longer. */
+    public boolean needsBackoff() {
+      return getCause() instanceof AuthenticationFailedException || getCause() instanceof Throttled;
     }
   }
 
@@ -105,8 +130,12 @@ public class BounceMailbox {
    */
   public Position read(Position from, Instant since, Consumer<Optional<DeliveryReport>> reports)
       throws Unreadable {
+    Position reached = null;
     try (var folder = new ImapFolder(Objects.requireNonNull(server))) {
-      Position known = from.uidValidity == folder.uidValidity() ? from : Position.START;
+      Position known =
+          from.uidValidity == folder.uidValidity()
+              ? from
+              : new Position(folder.uidValidity(), 0, List.of());
       // The search knows only days, and those of the server's time zone.
       List<Long> uids =
           folder.search(known.firstUnread(), since.minusSeconds(86_400)).stream()
@@ -118,12 +147,13 @@ public class BounceMailbox {
           if (!head.arrival().isBefore(since)) {
             readIfBounce(folder, head, reports);
           }
+          reached = known.after(head.uid(), folder.passedOver());
         }
       }
       long last = uids.stream().reduce(known.uid, Math::max);
       return new Position(folder.uidValidity(), last, folder.passedOver());
     } catch (MessagingException | EmailNotSent e) {
-      throw new Unreadable(summaryOf(e), e);
+      throw new Unreadable(summaryOf(e), e, reached);
     }
   }
 
@@ -151,6 +181,7 @@ public class BounceMailbox {
   private static String summaryOf(Exception failure) {
     return switch (failure) {
       case AuthenticationFailedException _ -> "The server rejected the login.";
+      case Throttled _ -> "The server is limiting requests.";
       case FolderNotFoundException _ -> "The folder does not exist.";
       case EmailNotSent _ -> "No OAuth 2.0 token was issued.";
       case MailConnectException _ -> "The server is unreachable.";

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -37,6 +38,15 @@ final class ImapFolder implements AutoCloseable {
 
   /** The start of one section of a message. */
   record Section(long uid, Instant arrival, ByteArray bytes) {}
+
+  /** The server rejects the client's requests for a while, whichever message they concern. */
+  static final class Throttled extends MessagingException {
+    private static final long serialVersionUID = 1L;
+
+    private Throttled(MessagingException rejection) {
+      super("The server is limiting requests", rejection);
+    }
+  }
 
   private final ImapServer server;
   private final long uidValidity;
@@ -89,17 +99,20 @@ final class ImapFolder implements AutoCloseable {
 
   /**
    * Marks no message as seen. A message that fails alone is passed over, so that it cannot keep the
-   * others unread. Throws only if the folder cannot be opened again after such a failure.
+   * others unread. Throws if the server then fails other requests too. The result is sorted by UID.
    */
   List<Section> fetch(List<Long> uids, String section, int maxBytes) throws MessagingException {
     List<Section> sections = new ArrayList<>();
     try {
       sections.addAll(fetchTogether(uids, section, maxBytes));
+    } catch (Throttled e) {
+      throw e;
     } catch (MessagingException e) {
       log.debug("Failed to fetch the messages with the UIDs {}: {}", uids, e.getMessage());
       if (!(e.getCause() instanceof CommandFailedException)) {
         reconnect(); // instead of refusing the command, Dovecot ends the session
       }
+      requireUnthrottled(uids.getFirst());
     }
     List<Long> missing = new ArrayList<>(uids);
     sections.forEach(each -> missing.remove(Long.valueOf(each.uid())));
@@ -110,7 +123,17 @@ final class ImapFolder implements AutoCloseable {
         sections.addAll(fetch(List.of(uid), section, maxBytes));
       }
     }
+    sections.sort(Comparator.comparingLong(Section::uid));
     return sections;
+  }
+
+  /** This fetch needs nothing of the message's content, so the message cannot make it fail. */
+  private void requireUnthrottled(long uid) throws Throttled {
+    try {
+      run("UID FETCH " + uid + " (UID)");
+    } catch (MessagingException e) {
+      throw new Throttled(e);
+    }
   }
 
   private List<Section> fetchTogether(List<Long> uids, String section, int maxBytes)
@@ -148,13 +171,18 @@ final class ImapFolder implements AutoCloseable {
   }
 
   private Response[] run(String command) throws MessagingException {
-    return (Response[])
-        folder.doCommand(
-            protocol -> {
-              Response[] responses = protocol.command(command, null);
-              protocol.handleResult(responses[responses.length - 1]);
-              return responses;
-            });
+    try {
+      return (Response[])
+          folder.doCommand(
+              protocol -> {
+                Response[] responses = protocol.command(command, null);
+                protocol.handleResult(responses[responses.length - 1]);
+                return responses;
+              });
+    } catch (MessagingException e) {
+      // Microsoft 365 names the cause, which saves the requests that would otherwise reveal it.
+      throw String.valueOf(e.getMessage()).contains("Request is throttled") ? new Throttled(e) : e;
+    }
   }
 
   @Override
