@@ -46,7 +46,7 @@ class ReleasedServerIT {
     }
   }
 
-  private static final Released LATEST = new Released("0.12.0", "665fdd1");
+  private static final Released LATEST = new Released("0.13.0", "de56521");
   private static final Released BEFORE_SAFE_DEFAULTS = new Released("0.11.0", "8cfdbbd");
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
   static final List<Released> OLDER =
@@ -58,7 +58,8 @@ class ReleasedServerIT {
           new Released("0.7.0", "95fbc1c"),
           new Released("0.8.0", "b4995bc"),
           new Released("0.10.0", "72706e0"),
-          BEFORE_SAFE_DEFAULTS);
+          BEFORE_SAFE_DEFAULTS,
+          new Released("0.12.0", "665fdd1"));
 
   static final List<Released> RESTORED = List.of(OLDEST, LATEST);
 
