@@ -164,6 +164,12 @@ enum Action {
    */
   COMMIT_CORRECTION_LATE(Theme.CUSTOMERS, 2),
   CORRECT_AND_RESEND(Theme.CUSTOMERS, 2),
+  /** The shop's correction commits in the middle of a resend. The target selects the request. */
+  RESEND_PAST_CORRECTION(Theme.CUSTOMERS, 2),
+  /** The same, and the replaced address is erased. */
+  RESEND_PAST_ERASURE_OF_FORMER_ADDRESS(Theme.CUSTOMERS, 1),
+  /** The customer is erased in the middle of a resend. */
+  RESEND_PAST_ERASURE(Theme.CUSTOMERS, 1),
   ERASE(Theme.CUSTOMERS, 4),
   ERASE_FORMER_ADDRESS(Theme.CUSTOMERS, 4),
 

@@ -2,6 +2,7 @@ package id.kabar.model;
 
 import static org.springframework.test.util.ReflectionTestUtils.setField;
 
+import id.kabar.model.Guarantee.Violation;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -10,6 +11,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestFactory;
@@ -33,6 +37,8 @@ final class OrderServiceLink implements ClientHttpRequestFactory {
   /** The requests that order-service has failed with 500, which the client takes for an outage. */
   final List<String> serverErrors = new CopyOnWriteArrayList<>();
 
+  private final AtomicReference<Runnable> interruption = new AtomicReference<>();
+
   OrderServiceLink(SteppedService orderService) {
     this.orderService = orderService;
   }
@@ -53,6 +59,26 @@ final class OrderServiceLink implements ClientHttpRequestFactory {
         });
   }
 
+  /**
+   * Makes the change once, when order-service has first listed an order's events for the request,
+   * and before notification-service receives that list.
+   */
+  void afterReadingEvents(Runnable change, Runnable request) {
+    var made = new FutureTask<>(change, true);
+    interruption.set(made);
+    try {
+      request.run();
+    } finally {
+      interruption.set(null);
+    }
+    if (made.state() == Future.State.FAILED) { // notification-service would report it as an outage
+      if (made.exceptionNow() instanceof Violation violation) {
+        throw violation;
+      }
+      throw new IllegalStateException(made.exceptionNow());
+    }
+  }
+
   @Override
   public MockClientHttpRequest createRequest(URI uri, HttpMethod method) {
     return new MockClientHttpRequest(method, uri) {
@@ -70,6 +96,10 @@ final class OrderServiceLink implements ClientHttpRequestFactory {
                     () -> orderService.exchange(method, uri, getBodyAsBytes()),
                     Thread::startVirtualThread)
                 .join();
+        if (uri.getPath().matches("/orders/[^/]+/events") && interruption.get() != null) {
+          CompletableFuture.runAsync(interruption.getAndSet(null), Thread::startVirtualThread)
+              .join();
+        }
         if (served.getStatus() == 500) {
           serverErrors.add(method + " " + uri);
         }

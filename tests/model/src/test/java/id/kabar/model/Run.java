@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.springframework.core.NestedExceptionUtils;
@@ -384,6 +385,24 @@ final class Run {
       case RESEND -> pick(step, Customer::hasOrder).ifPresent(support::resend);
       case CORRECT_AND_RESEND ->
           pick(step, Customer::isCorrectable).ifPresent(support::correctAndResend);
+      case RESEND_PAST_CORRECTION -> resendPast(step, this::correctAtOnce);
+      case RESEND_PAST_ERASURE_OF_FORMER_ADDRESS ->
+          resendPast(
+              step,
+              customer -> {
+                correctAtOnce(customer);
+                if (erasures.canEraseFormerAddress(customer)) {
+                  erasures.eraseFormerAddress(customer);
+                }
+              });
+      case RESEND_PAST_ERASURE ->
+          resendPast(
+              step,
+              customer -> {
+                if (erasures.canErase(customer)) {
+                  erasures.erase(customer);
+                }
+              });
       case CORRECT_AND_SEND_FAILED ->
           pick(step, Customer::isCorrectable).ifPresent(support::correct);
       case SEND_AGAIN -> support.sendAgain(step);
@@ -475,6 +494,29 @@ final class Run {
               support.checkCorrectedAddressCanBeTried(customer);
             },
             () -> sender.send(Response.REJECT));
+  }
+
+  /** The change commits after the resend has read the order's events, and before it is queued. */
+  private void resendPast(Step step, Consumer<Customer> change) {
+    List<Consumer<Customer>> requests =
+        List.of(support::sendAgain, support::correctAndResend, support::correct);
+    pick(new Step(step.action(), 0), each -> each.isCorrectable() && each.hasOrder())
+        .ifPresent(
+            customer ->
+                world.link.afterReadingEvents(
+                    () -> {
+                      world.advance(Duration.ofSeconds(1));
+                      change.accept(customer);
+                      world.advance(Duration.ofSeconds(1));
+                    },
+                    () -> step.pick(requests).orElseThrow().accept(customer)));
+  }
+
+  private void correctAtOnce(Customer customer) {
+    entrances.report(shop.correct(customer));
+    if (customer.usesTable) {
+      entrances.readTable();
+    }
   }
 
   /** notification-service reads the list at the end of the delay, and does not see it yet. */

@@ -94,8 +94,8 @@ final class Support {
   private void correct(Customer customer, Consumer<String> request) {
     if (world.link.up && entrances.orderIdOf(customer).isPresent()) {
       String address = Shop.newAddress(customer);
-      request.accept(address);
       shop.correct(customer, address).markRecorded(world.time.instant());
+      request.accept(address);
     }
   }
 
@@ -111,16 +111,23 @@ final class Support {
     step.pick(finishedEmails()).ifPresent(email -> sendAgain(email, Map.of()));
   }
 
+  void sendAgain(Customer customer) {
+    finishedEmailOf(customer).ifPresent(email -> sendAgain(email, Map.of()));
+  }
+
   void sendAgainElsewhere(Step step) {
     step.pick(Stream.concat(limitedEmails(), finishedEmails().stream()).toList())
         .ifPresent(this::redirect);
   }
 
   void sendAgainElsewhere(Customer customer) {
-    finishedEmails().stream()
+    finishedEmailOf(customer).ifPresent(this::redirect);
+  }
+
+  private Optional<JsonNode> finishedEmailOf(Customer customer) {
+    return finishedEmails().stream()
         .filter(each -> nameOf(each).customer().equals(customer.number))
-        .findFirst()
-        .ifPresent(this::redirect);
+        .findFirst();
   }
 
   /**

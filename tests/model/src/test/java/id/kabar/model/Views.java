@@ -147,6 +147,15 @@ final class Views {
         .single();
   }
 
+  private boolean wasRestored() {
+    return world
+        .notifications
+        .jdbc()
+        .sql("select count(lost_until) > 0 from ledger_checkpoint")
+        .query(Boolean.class)
+        .single();
+  }
+
   /** Whether both a replay and the support page warn that another copy may have arrived. */
   boolean bouncesNeedConfirmation(List<UUID> emails) {
     return world
@@ -190,7 +199,8 @@ final class Views {
           // The dead letter of a bounce shows this doubt as the obstacle to its replay.
           boolean bouncedCopy =
               Ledger.BOUNCES.contains(letter.required("cause").asString())
-                  && (wasReplayedInDoubt(email) || obstacleOf(letter).equals("OUTCOME_UNKNOWN"));
+                  && (wasReplayedInDoubt(email)
+                      || (wasRestored() && obstacleOf(letter).equals("OUTCOME_UNKNOWN")));
           requireSame(
               "the page of " + letter,
               email.required("mayHaveArrived").asBoolean(),
