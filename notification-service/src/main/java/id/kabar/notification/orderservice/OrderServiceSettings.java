@@ -15,9 +15,9 @@ import org.springframework.util.Assert;
  * events that carry no address.
  *
  * @param url Base URL of order-service, such as {@code http://order-service:8080}. Required.
- * @param tokenFile File with an API key that has the scope {@code orders:read}, or with a token
- *     that also has {@code orders:all}. It is read for every request, so it can be replaced without
- *     a restart. Ignored if client credentials are set.
+ * @param tokenFile File with an API key that has the scopes {@code orders:read} and {@code
+ *     orders:correct}, or with a token that also has {@code orders:all}. It is read for every
+ *     request, so it can be replaced without a restart. Ignored if client credentials are set.
  * @param sslBundle Name of the SSL bundle that trusts the certificate of order-service. If unset,
  *     the JVM's trust store applies.
  */
@@ -38,7 +38,8 @@ record OrderServiceSettings(
    * @param tokenUri Token endpoint of the issuer. Setting it enables client credentials.
    * @param clientId Client id of notification-service at the issuer.
    * @param clientSecret Secret of that client.
-   * @param scopes Scopes to request.
+   * @param scopes Scopes to request. Add {@code orders:correct} once the issuer grants it, because
+   *     {@code kabar doctor} fails without it.
    * @param resource Value of the token request's {@code resource} parameter (RFC 8707), for issuers
    *     that derive the audience from it.
    * @param audience Value of the token request's {@code audience} parameter, for issuers that

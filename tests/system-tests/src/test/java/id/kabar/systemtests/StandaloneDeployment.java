@@ -93,6 +93,8 @@ final class StandaloneDeployment implements AutoCloseable {
             OidcIssuer.CLIENT_ID,
             "NOTIFICATION_ORDERS_OAUTH2_CLIENTSECRET",
             OidcIssuer.CLIENT_SECRET,
+            "NOTIFICATION_ORDERS_OAUTH2_SCOPES",
+            "orders:read,orders:correct,orders:all",
             "NOTIFICATION_ORDERS_OAUTH2_RESOURCE",
             OidcIssuer.AUDIENCE));
   }

@@ -14,7 +14,7 @@ const provider = new Provider(`http://127.0.0.1:${PORT}`, {
       enabled: true,
       getResourceServerInfo: (request, resource) => ({
         audience: resource,
-        scope: 'orders:read orders:write orders:place orders:pay orders:all emails:send',
+        scope: 'orders:read orders:write orders:place orders:pay orders:correct orders:all emails:send',
         accessTokenFormat: 'jwt',
       }),
     },
