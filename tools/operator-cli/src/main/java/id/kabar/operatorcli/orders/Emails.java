@@ -141,7 +141,8 @@ public final class Emails implements Runnable {
     }
     return (email.path("ccOrBcc").asBoolean(false) ? " (Cc or Bcc)" : "")
         + (email.path("resend").asBoolean(false) ? " (resent)" : "")
-        + (email.path("beforeCorrection").asBoolean(false) ? " (old address)" : "");
+        + (email.path("beforeCorrection").asBoolean(false) ? " (old address)" : "")
+        + (email.path("duringCorrection").asBoolean(false) ? " (or the address before it)" : "");
   }
 
   /** A shortened number would not lead to the history, so the id takes its place. */

@@ -45,6 +45,11 @@ final class OrderHistory {
     for (JsonNode wait : order.path("waits")) {
       Terminal.caution("%sWaiting for %s", label(text(wait, "email")), text(wait, "why"));
     }
+    if (order.path("addressReplaced").asBoolean(false)) {
+      Terminal.caution(
+          "The address that you entered has already been replaced. The order now has %s, so check which one is right.",
+          text(order, "customer"));
+    }
     if (order.hasNonNull("note")) {
       Terminal.caution("%s", text(order, "note"));
     }
@@ -88,6 +93,7 @@ final class OrderHistory {
     if (email.hasNonNull("summary")
         && (last
             || email.path("beforeCorrection").asBoolean(false)
+            || email.path("duringCorrection").asBoolean(false)
             || !List.of("SENT", "DELIVERED").contains(text(email, "situation")))) {
       String until =
           email.hasNonNull("until") ? " Waiting until " + localTime(email, "until") + "." : "";

@@ -129,6 +129,24 @@ class OrderCommandTest {
   }
 
   @Test
+  void saysIfACorrectionWasReplacedOrMayHaveMissedAnEmail() throws IOException {
+    String history =
+        ORDER
+            .replace("\"orderId\"", "\"addressReplaced\": true, \"orderId\"")
+            .replace(
+                "\"state\": \"SENT\"",
+                "\"state\": \"SENT\", \"situation\": \"SENT\", \"duringCorrection\": true, \"summary\": \"Either address.\"");
+    try (var deployment = new FakeDeployment(history)) {
+      assertThat(
+              deployment
+                  .kabar("order", REFUND, "--correct-address", "--to=b@b.example", "--reason=typo")
+                  .output())
+          .contains(
+              "#1 Either address.", "already been replaced. The order now has a***@example.com");
+    }
+  }
+
+  @Test
   void findsAStandaloneEmailByKey() throws IOException {
     String email =
         """
