@@ -129,6 +129,19 @@ class MailboxPollsIT {
   }
 
   @Test
+  void throttledOpeningOfTheFolderIsRepeatedOnlyAfterFifteenMinutes() throws IOException {
+    try (var proxy = new ThrottlingProxy(dovecot.port(), "EXAMINE", "NO Request is throttled.")) {
+      startInstance(proxy.port(), Postfix.PASSWORD);
+
+      pollAfter(MINUTE);
+      pollAfter(Duration.ofMinutes(14));
+
+      assertThat(reports.problem()).hasValue("The server is limiting requests.");
+      assertThat(proxy.quota).hasValue(-1);
+    }
+  }
+
+  @Test
   void throttledPollKeepsTheMessagesThatItWasToRetry() throws IOException {
     List<UUID> locked = List.of(lock(bounceArrives()), lock(bounceArrives()));
     try (var proxy = new ThrottlingProxy(dovecot.port(), "FETCH", "NO Request is throttled.")) {

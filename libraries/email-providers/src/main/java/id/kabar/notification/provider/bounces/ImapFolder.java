@@ -67,7 +67,7 @@ final class ImapFolder implements AutoCloseable {
       return folder;
     } catch (MessagingException e) {
       store.close();
-      throw e;
+      throw asThrottled(e);
     }
   }
 
@@ -180,9 +180,13 @@ final class ImapFolder implements AutoCloseable {
                 return responses;
               });
     } catch (MessagingException e) {
-      // Microsoft 365 names the cause, which saves the requests that would otherwise reveal it.
-      throw String.valueOf(e.getMessage()).contains("Request is throttled") ? new Throttled(e) : e;
+      throw asThrottled(e);
     }
+  }
+
+  /** Microsoft 365 names the cause, which saves the requests that would otherwise reveal it. */
+  private static MessagingException asThrottled(MessagingException e) {
+    return String.valueOf(e.getMessage()).contains("Request is throttled") ? new Throttled(e) : e;
   }
 
   @Override
