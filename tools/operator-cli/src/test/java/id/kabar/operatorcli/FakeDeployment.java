@@ -34,11 +34,14 @@ public final class FakeDeployment implements AutoCloseable {
   /** The response that is sent with HTTP 504. */
   public static final String GATEWAY_TIMEOUT = "{\"status\": 504}";
 
+  /** This response has the status 502. */
+  public static final String PROXY_PAGE = "<h1>Bad\u001b[2J Gateway</h1>\r\n  ./kabar down\n";
+
   /** Closes the connection instead of responding. */
   public static final String NO_RESPONSE = "no response";
 
   private static final Map<String, Integer> STATUSES =
-      Map.of(NOT_FOUND, 404, BAD_REQUEST, 400, GATEWAY_TIMEOUT, 504);
+      Map.of(PROXY_PAGE, 502, NOT_FOUND, 404, BAD_REQUEST, 400, GATEWAY_TIMEOUT, 504);
 
   private final HttpServer server;
   private final Map<String, String> headers = new ConcurrentHashMap<>();

@@ -132,8 +132,8 @@ public record ServiceClient(
                 .valueStream()
                 .map(it -> " " + it.path("field").asString() + " " + it.path("message").asString())
                 .collect(joining(";"));
-      } catch (JacksonException e) {
-        return text;
+      } catch (JacksonException e) { // a proxy's page, whose lines must not look like Kabar's own
+        return text.strip().replaceAll("\\s+", " ");
       }
     }
   }

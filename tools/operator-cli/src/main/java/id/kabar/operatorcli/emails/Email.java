@@ -78,8 +78,7 @@ public final class Email {
         request.kind = kind == null ? fields.path("kind").stringValue(null) : kind;
         request.locale = locale == null ? fields.path("locale").stringValue(null) : locale;
         // The data of a named kind may also have a field with this name.
-        if (fields.path("message").isObject()
-            && (request.kind == null || (fields.has("key") && fields.has("to")))) {
+        if (fields.path("message").isObject() && (request.kind == null || fields.has("key"))) {
           throw new IllegalArgumentException(
               "%s has a `message`. Such a request has no template, because Kabar sends its content as it is."
                   .formatted(file));

@@ -68,7 +68,7 @@ class EmailTest {
     Path file =
         Files.writeString(
             data.resolve("request.json"),
-            "{\"key\": \"k\", \"to\": \"ani@example.com\", \"message\": {\"mime\": \"AA==\"}}");
+            "{\"key\": \"k\", \"orderNumber\": \"1042\", \"message\": {\"mime\": \"AA==\"}}");
     try (var deployment = new FakeDeployment("{}")) {
       CommandRun run = deployment.kabar(("email " + command + " " + file).split(" ", 4));
 

@@ -80,6 +80,12 @@ class PrintedValuesTest {
   }
 
   @Test
+  void errorPageOfAProxyStaysOnOneLine() throws IOException {
+    assertThat(run("notifications status", FakeDeployment.PROXY_PAGE, "").errors())
+        .contains("HTTP 502: <h1>Bad\\u001B[2J Gateway</h1> ./kabar down");
+  }
+
+  @Test
   void rejectedArgumentIsEscaped() throws IOException {
     CommandRun run = run("dead-letters show a\u001b[2J", "{}", "");
 
