@@ -8,9 +8,11 @@ import id.kabar.notification.event.Envelope;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.flywaydb.core.Flyway;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -116,6 +118,53 @@ class ReplayItemsIT {
   }
 
   @Test
+  void laterReplayCountsOnlyIfItWasNotCancelled() {
+    long job = start();
+    store.run("update replay_item set due_at = least(due_at, now())");
+    store.run("update dead_letter set replayed_at = least(replayed_at, now())");
+    ids.forEach(_ -> failFirst(store));
+    replays.cancel(queueAll());
+    store.run("update dead_letter set state = 'DISCARDED' where id = ?", ids.getFirst());
+    assertThat(summary(job)).isEqualTo("done: 2 failed again, 1 discarded");
+
+    replays.queue.replay(List.of(ids.getLast()), REQUEST, ReplayKind.REPLAY, null, false);
+    failFirst(store);
+    replays.cancel(queueAll());
+    assertThat(summary(job)).isEqualTo("done: 1 failed again, 1 replayed again later, 1 discarded");
+  }
+
+  @Test
+  void jobEndsWithItsLastAttemptAfterAPause() {
+    long job = start();
+    store.run(
+        "update replay_job set created_at = now() - interval '1 h', ended_at = now() - interval '1 h'");
+    store.run("update replay_item set due_at = now() - interval '1 h'");
+    Instant resumed = queries.now();
+    ids.forEach(_ -> failFirst(store));
+    assertThat(endOf(job)).isBetween(resumed, queries.now());
+
+    audit.auditReachedItems();
+    Instant audited = queries.now();
+
+    assertThat(endOf(job)).isBetween(resumed, audited);
+  }
+
+  @Test
+  void jobThatQueuesNothingEndsAtOnce() {
+    long job = replays.jobs.create(ReplayKind.REPLAY, REQUEST, 600, 600, List.of());
+
+    assertThat(endOf(job)).isEqualTo(replays.jobs.find(job).orElseThrow().createdAt());
+  }
+
+  private static String summary(long job) {
+    return replays.jobs.find(job).orElseThrow().summary();
+  }
+
+  private static @Nullable Instant endOf(long job) {
+    return replays.jobs.find(job).orElseThrow().endedAt();
+  }
+
+  @Test
   void migratesARunningJob() {
     Database database = TestPostgres.shared().freshDatabase("replays", "notification_service");
     migrate(database, "171");
@@ -142,9 +191,14 @@ class ReplayItemsIT {
     }
   }
 
-  private long start() {
+  private long queueAll() {
     long job = replays.jobs.create(ReplayKind.REPLAY, REQUEST, 3, 0, List.of());
     replays.queue.replay(ids, REQUEST, ReplayKind.REPLAY, job, false);
+    return job;
+  }
+
+  private long start() {
+    long job = queueAll();
     for (String table : List.of("inbox", "replay_item")) {
       store.run(
           "update "
