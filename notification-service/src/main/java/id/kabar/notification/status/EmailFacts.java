@@ -170,6 +170,22 @@ public record EmailFacts(
             .anyMatch(each -> hasReport(each.eventId(), "COMPLAINED"));
   }
 
+  /**
+   * Whether the event's latest email to the customer has shown that the address does not exist, and
+   * no correction has followed its creation.
+   */
+  public boolean isCustomersAddressUnknown() {
+    return event != null
+        && records.emailsAbout(event).reversed().stream()
+            .filter(each -> !records.isRedirected(each))
+            .limit(1)
+            .filter(
+                each ->
+                    !hasCorrectionBetween(
+                        requireNonNullElse(each.resentAt(), event.occurredAt()), Instant.MAX))
+            .anyMatch(records::failedAtUnknownAddress);
+  }
+
   private boolean hasReport(@Nullable UUID email, String kind) {
     return records.reports().stream()
         .anyMatch(each -> each.eventId().equals(email) && each.kind().equals(kind));

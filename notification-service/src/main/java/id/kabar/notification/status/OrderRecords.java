@@ -169,6 +169,18 @@ public record OrderRecords(
     return deadLetters.stream().filter(each -> email.equals(each.eventId())).findFirst();
   }
 
+  /** Whether the email has failed because its address does not exist, even if it is closed. */
+  boolean failedAtUnknownAddress(StoredEmail email) {
+    Optional<Situation> failure =
+        email.sentAt() == null
+            ? deadLetterOf(email.eventId()).map(it -> Situation.ofFailure(it.cause(), it.detail()))
+            : outcome(email.eventId())
+                .filter(Report::standingFailure)
+                .map(Report::detail)
+                .map(detail -> Situation.ofFailure(Cause.BOUNCED, detail));
+    return failure.orElse(null) == Situation.ADDRESS_UNKNOWN;
+  }
+
   /**
    * The report that decides what became of a sent email: a bounce, another failure, or a delivery.
    */

@@ -261,7 +261,9 @@ record Advice(String summary, List<EmailAction> actions) {
   private static List<EmailAction> actions(EmailFacts email, boolean hasPreview) {
     Situation situation = email.situation();
     List<EmailAction> actions = new ArrayList<>(possible(situation, email));
-    if (email.isOneOffResendForCustomer() && RedeliveryPolicy.maySendToCustomer(email)) {
+    if (email.isOneOffResendForCustomer()
+        && !email.isCustomersAddressUnknown()
+        && RedeliveryPolicy.maySendToCustomer(email)) {
       actions.add(EmailAction.SEND_TO_CUSTOMER);
     }
     if (email.canBeHandled() && email.event() != null) {

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpHeaders;
 import tools.jackson.databind.JsonNode;
@@ -378,6 +380,29 @@ class SupportActionsIT extends ServiceWithWebhooks {
         .doesNotContain("SEND_TO_CUSTOMER");
     assertThat(sendAgain(redirected, UUID.randomUUID(), ",\"toCustomer\":true").expect(409).text())
         .contains("cannot-send-again");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void resendIsOfferedToACustomerWhoseAddressDoesNotExistOnlyAfterACorrection(boolean bounced) {
+    if (bounced) {
+      bounce(sentReceipt(), NO_SUCH_USER);
+    } else {
+      PROVIDER.answers(422, "No such user");
+      records().paid(receipt, order);
+      awaitDeadLetter(receipt, "OPEN REJECTED");
+      PROVIDER.reset();
+    }
+    sendAgain(receipt, UUID.randomUUID(), ",\"to\":\"kantor@kerja.example\"").expect(200);
+    UUID oneOff = awaited(replacementOf(receipt));
+
+    assertThat(advice(oneOff).required("actions").toString())
+        .contains("CORRECT_ADDRESS")
+        .doesNotContain("SEND_TO_CUSTOMER");
+
+    ORDERS.showsCorrection(order, RIGHT);
+
+    assertThat(advice(oneOff).required("actions").toString()).contains("SEND_TO_CUSTOMER");
   }
 
   @Test
