@@ -1,16 +1,20 @@
 package id.kabar.orders.privacy.erasure;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.values.customer.EmailAddress;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -101,6 +105,28 @@ class FormerAddressIT {
         });
     assertThat(statements)
         .containsOnlyOnce(FormerAddressSql.PUBLISHED_EVENTS, FormerAddressSql.RESPONSES);
+  }
+
+  @Test
+  void namesStayDistinctInAnEventThatTheRelayUpdatesMeanwhile() throws Exception {
+    String payment =
+        "{'orderNumber': '#', 'customerEmail': 'wrong#@example.com', 'totalAmount': 9, 'data': {'wrong#@example.com': 1, 'Wrong#@example.com': 2}}";
+    String order = post("/payments", payment).text("id");
+    post("/corrections", CORRECTION);
+    CompletableFuture<Shop.Response> erasure;
+    try (Connection relay = shop.database().connect();
+        Statement update = relay.createStatement()) {
+      relay.setAutoCommit(false);
+      update.execute(
+          "update outbox_event set payload = payload where aggregate_id = '" + order + "'");
+      erasure =
+          CompletableFuture.supplyAsync(() -> erase("wrong", true), Thread::startVirtualThread);
+      shop.awaitLockWait("");
+      relay.commit();
+    }
+
+    assertThat(erasure.get(30, SECONDS).status()).isEqualTo(200);
+    assertThat(shop.inOutbox(order, "data")).containsExactly("{\"erased\":1,\"erased 2\":2}");
   }
 
   @Test
