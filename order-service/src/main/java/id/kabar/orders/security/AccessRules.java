@@ -48,8 +48,22 @@ class AccessRules {
   }
 
   void apply(AuthorizeHttpRequestsConfigurer<?>.AuthorizationManagerRequestMatcherRegistry routes) {
-    // With any method or a final slash, so that the error names that mistake instead of a scope.
+    // These reports have no GET route. They match any method and a final slash, so that the error
+    // names that mistake instead of a scope.
     routes.requestMatchers("/payments", "/payments/").access(shopOnly(Scope.PAY, Scope.WRITE));
+    routes
+        .requestMatchers("/orders/*/pay", "/orders/*/pay/")
+        .access(
+            settings.customerPayments()
+                ? anyCaller(Scope.PAY, Scope.WRITE)
+                : shopOnly(Scope.PAY, Scope.WRITE));
+    routes
+        .requestMatchers("/orders/*/cancel", "/orders/*/cancel/")
+        .access(anyCaller(Scope.PLACE, Scope.WRITE));
+    routes
+        .requestMatchers(
+            "/cancellations", "/refunds", "/shipments", "/orders/*/refunds", "/orders/*/shipments")
+        .access(shopOnly(Scope.WRITE));
     for (HttpMethod read : List.of(HttpMethod.GET, HttpMethod.HEAD)) {
       routes
           .requestMatchers(read, "/orders", "/orders/*", "/orders/*/customer")
@@ -58,15 +72,7 @@ class AccessRules {
       routes.requestMatchers(read, "/emails/*/*").access(shopOnly(Scope.READ)); // an order's data
       routes.requestMatchers(read, "/emails/**").access(shopOnly(Scope.SEND_EMAILS, Scope.READ));
     }
-    routes
-        .requestMatchers("/orders", "/orders/", "/orders/*/cancel", "/orders/*/cancel/")
-        .access(anyCaller(Scope.PLACE, Scope.WRITE));
-    routes
-        .requestMatchers("/orders/*/pay", "/orders/*/pay/")
-        .access(
-            settings.customerPayments()
-                ? anyCaller(Scope.PAY, Scope.WRITE)
-                : shopOnly(Scope.PAY, Scope.WRITE));
+    routes.requestMatchers("/orders", "/orders/").access(anyCaller(Scope.PLACE, Scope.WRITE));
     routes
         .requestMatchers(
             "/corrections",

@@ -122,6 +122,20 @@ class ApiAccessIT {
   }
 
   @Test
+  void reportThatARedirectTurnedIntoGetNeedsNoScopeForReading() {
+    String[] writer = token("orders:write orders:all", Map.of());
+    String order = "/orders/" + UUID.randomUUID();
+
+    assertThat(
+            Stream.concat(
+                Stream.of("/payments", "/cancellations", "/refunds", "/shipments"),
+                Stream.of("/pay", "/cancel", "/refunds", "/shipments").map(order::concat)))
+        .map(path -> shop.get(path, writer).status())
+        .containsOnly(405);
+    assertThat(shop.sql().update("delete from rejected_report")).isPositive();
+  }
+
+  @Test
   void misdirectedReportIsKeptOnlyForACallerWhoMayReport() {
     String number = UUID.randomUUID().toString();
     String payment = Shop.ORDER.replace("}", ", \"orderNumber\": \"" + number + "\"}");

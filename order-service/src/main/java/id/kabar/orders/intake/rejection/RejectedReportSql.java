@@ -87,13 +87,15 @@ final class RejectedReportSql {
    * A report that was rejected without a valid reference is resolved by any reference. One that
    * named another customer is not resolved by a repeated report, which may be the other store's,
    * nor by any report while its row is failed. One that went to an unknown path has no kind, so it
-   * is resolved by a report with exactly its reference.
+   * is resolved by a report with exactly its reference. Without a reference, that report must be
+   * new, because a repeated payment says nothing about a misdirected cancellation.
    */
   private static final String RESOLVE =
       """
       delete from rejected_report
       where (kind = :kind
-          or (kind = 'unknown' and problem::jsonb @> '{"status": 404}' and reference is not distinct from cast(:reference as text)))
+          or (kind = 'unknown' and problem::jsonb @> '{"status": 404}' and reference is not distinct from cast(:reference as text)
+              and (:created or reference is not null)))
         and ((:created and not exists (select from rejected_row where report_id = rejected_report.id)) or not
       """
           + NAMES_ANOTHER_CUSTOMER

@@ -91,7 +91,9 @@ public class RejectedRequests implements RejectionListener {
         }
       }
     }
-    return problem.getStatus() == 404 ? Report.ofUnknownPath(body) : Optional.empty();
+    return problem.getStatus() == 404
+        ? Report.ofUnknownPath(request.getServletPath(), body)
+        : Optional.empty();
   }
 
   /** The endings of a path, longest first, in lower case, without extra slashes, also in plural. */

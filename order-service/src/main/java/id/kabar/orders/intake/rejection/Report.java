@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,7 @@ public record Report(
           "to",
           Pattern.compile(".{1,400}"));
 
+  private static final Pattern ORDER_IN_PATH = Pattern.compile("(?i)/orders?/+([^/]+)");
   private static final Pattern BETWEEN_ADDRESSES = Pattern.compile("[\\p{Z}\\p{C}<>,;]+");
 
   public Report(
@@ -99,13 +101,21 @@ public record Report(
             : of(kind, UUID.fromString(id), null, referenceOf(kind, fields)));
   }
 
-  /** Returns nothing unless the body identifies an email or an order. */
-  static Optional<Report> ofUnknownPath(byte[] body) {
+  /** Returns nothing unless the body or the path identifies an email or an order. */
+  static Optional<Report> ofUnknownPath(String path, byte[] body) {
     Map<String, String> fields = topLevelFields(body);
-    return fields.containsKey("key")
-        ? Optional.of(of(EMAIL, fields))
-        : Optional.ofNullable(fields.get("orderNumber"))
-            .map(number -> new Report(UNKNOWN, null, number, fields.get("reference")));
+    if (fields.containsKey("key")) {
+      return Optional.of(of(EMAIL, fields));
+    }
+    String number = fields.get("orderNumber");
+    Matcher order = ORDER_IN_PATH.matcher(path);
+    UUID id =
+        order.find() && StrictUuids.isCanonical(order.group(1))
+            ? UUID.fromString(order.group(1))
+            : null;
+    return id == null && number == null
+        ? Optional.empty()
+        : Optional.of(of(UNKNOWN, id, number, fields.get("reference")));
   }
 
   /** Unlike a request, every row counts, because no caller sees its rejection. */

@@ -253,6 +253,28 @@ class RejectedReportsIT {
   }
 
   @Test
+  void repeatedPaymentDoesNotResolveACancellationThatWentToAnUnknownPath() {
+    shop.report("/payments", PAYMENT, number, 1);
+    shop.report("/cancel", "{'orderNumber': '%s'}", number);
+
+    shop.report("/payments", PAYMENT, number, 1);
+
+    assertThat(open().findValuesAsString("kind")).containsExactly("unknown");
+  }
+
+  @Test
+  void reportToAnUnknownPathOfAnOrderIsKeptUntilItSucceeds() {
+    String order = "/orders/" + shop.report("/payments", PAYMENT, number, 1).text("id");
+    String parcel = "{'reference': 'P'}";
+
+    assertThat(shop.report(order + "/ship", parcel).status()).isEqualTo(404);
+
+    assertThat(open().findValuesAsString("kind")).containsExactly("unknown");
+    shop.report(order + "/shipments", parcel);
+    assertThat(open()).isEmpty();
+  }
+
+  @Test
   void misdirectedEmailWithALargeFileIsRejectedForItsPath() {
     String email =
         "{'orderNumber': '%s', 'kind': 'a', 'key': '%1$s', 'attachments': [{'name': 'a.txt', 'contentType': 'text/plain', 'content': '%s'}]}";
