@@ -142,7 +142,7 @@
 						<configuration>
 							<target>
 								<sync todir="${project.build.directory}/files" overwrite="true">
-									<fileset dir="${project.basedir}/.." includes="Dockerfile,docker/*,compose.yaml,compose.base.yaml,compose.webhooks.yaml,k8s/**,docs/**,examples/**,integrations/README.md,integrations/*/README.md,integrations/*/*.png,CHANGELOG.md,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"
+									<fileset dir="${project.basedir}/.." includes="Dockerfile,docker/*,compose.yaml,compose.base.yaml,compose.webhooks.yaml,k8s/**,docs/**,examples/**,integrations/README.md,integrations/*/README.md,integrations/*/*.png,integrations/recipes/*,CHANGELOG.md,UPGRADING.md,SECURITY.md,chaos/README.md,email-stub/README.md"
 										excludes="**/node_modules/**,**/target/**"/>
 								</sync>
 								<exec executable="${java.home}/bin/java" failonerror="true">

@@ -8,10 +8,12 @@ import static id.kabar.systemtests.MailingShop.php;
 import static id.kabar.systemtests.MailingShop.python;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.testservers.ExternalProgram;
 import id.kabar.testservers.MySqlServer;
 import id.kabar.testservers.MySqlServer.Product;
 import id.kabar.testservers.OnlyInProof;
 import java.net.IDN;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** integrations/php and integrations/django, on the real frameworks and databases. */
+/** The PHP and Django packages and the recipes, on the real frameworks and databases. */
 @ExtendWith(RunningKabar.class)
 @ConnectsAShop
 @Tag("slow")
@@ -48,6 +50,9 @@ class MailTransportsIT {
 
   private static final String RELEASE_REPEATS =
       "update kabar_outbox set status = 'waiting' where status = 'failed' and error is null";
+
+  private static final String KEYS_OF_SHARED_EMAIL =
+      "select payload::json ->> 'key' from kabar_outbox where payload like '%Php-Keys@%'";
 
   private static MailerPackages packages;
 
@@ -97,6 +102,11 @@ class MailTransportsIT {
   void rulesHoldOnPostgresAndTheirEmailsArriveAsWritten(Kabar kabar) throws Exception {
     ExampleDatabase database = ExampleDatabase.onPostgres(kabar, "transports");
     runFrameworkTests(database);
+    runRecipeTests(database);
+    assertThat(database.owner().texts(KEYS_OF_SHARED_EMAIL))
+        .as("the email that PHP, Nodemailer and Action Mailer have each inserted")
+        .hasSize(3)
+        .containsOnly("upgrade-1-1f8debd6986778eb");
     database
         .owner()
         .execute(
@@ -152,6 +162,17 @@ class MailTransportsIT {
       assertThat(emailsOf(row, kabar))
           .as("emails for the row %.600s", row)
           .anySatisfy(email -> assertAsWritten(email, row));
+    }
+    for (String recipe : List.of("node", "rails")) {
+      assertThat(List.of("rollback", "to", "cc", "bcc", "secret"))
+          .map(name -> "%s-%s@customers.kabar.example".formatted(recipe, name))
+          .map(address -> kabar.provider().messagesFor(address).size())
+          .as("emails of the recipe for %s", recipe)
+          .containsExactly(0, 1, 1, 1, 1);
+      assertThat(valid)
+          .filteredOn(row -> row.required("to").asString().startsWith(recipe + "-secret@"))
+          .singleElement()
+          .matches(row -> row.path("secret").asBoolean(false), "is secret");
     }
   }
 
@@ -227,6 +248,21 @@ class MailTransportsIT {
         "unittest",
         "discover",
         MailerPackages.DJANGO_TESTS.toString());
+  }
+
+  /** The salt is that of the PHP tests. */
+  private void runRecipeTests(ExampleDatabase database) throws Exception {
+    var environment =
+        Map.of("KABAR_TEST_DATABASE_URL", database.url(), "KABAR_KEY_SALT", "k".repeat(32));
+    Path shops = Script.CHECKOUT.resolve("tests/system-tests/src/test/resources/shops");
+    Files.createSymbolicLink(folder.resolve("node_modules"), ExternalProgram.nodeModules());
+    Files.copy(
+        Script.CHECKOUT.resolve("integrations/recipes/kabar.ts"), folder.resolve("kabar.ts"));
+    Path nodeTest =
+        Files.copy(shops.resolve("nodemailer/kabar.test.ts"), folder.resolve("kabar.test.ts"));
+    run(environment, ExternalProgram.require("node").toString(), nodeTest.toString());
+    Path rubyTest = shops.resolve("rails/kabar_test.rb");
+    run(environment, ExternalProgram.require("ruby").toString(), rubyTest.toString());
   }
 
   private Map<String, String> environment(ExampleDatabase database) {

@@ -1,0 +1,77 @@
+# frozen_string_literal: true
+
+require 'json'
+require 'openssl'
+require 'securerandom'
+
+# Action Mailer's delivery method :kabar. Inserts one row per recipient into kabar_outbox, in the current transaction.
+class KabarDelivery
+  MAX_BYTES = 7 * 1024 * 1024
+  FIELDS = { kind: 'Kind', reference: 'Reference', customerEmail: 'Customer', brand: 'Brand' }.freeze
+  INSERT = "insert into kabar_outbox (type, payload, reference_digest) values ('email', $1, $2)"
+
+  attr_reader :settings
+
+  def initialize(settings)
+    @settings = settings
+  end
+
+  # @param mail [Mail::Message]
+  # @raise if the email has no recipient, exceeds 7 MiB, or has X-Kabar-Key while KABAR_KEY_SALT is not set
+  def deliver!(mail)
+    recipients = mail.smtp_envelope_to.uniq(&:downcase)
+    raise ArgumentError, 'The email has no recipient.' if recipients.empty?
+
+    fields = fields_of(mail).merge(message: { mime: mime_of(mail) })
+    digest = fields[:reference] && OpenSSL::Digest.hexdigest('SHA256', fields[:reference])
+    insert(recipients.map { |to| { key: key_for(label(mail, 'Key'), to), to: to, **fields } }, digest)
+  end
+
+  private
+
+  def fields_of(mail)
+    secret = !(label(mail, 'Secret') || 'no').match?(/\A(0|false|no)\z/i)
+    FIELDS.transform_values { |name| label(mail, name) }.merge(secret: secret).compact_blank
+  end
+
+  def label(mail, name)
+    Array.wrap(mail["X-Kabar-#{name}"]).first&.value.to_s.scrub.strip.presence
+  end
+
+  def mime_of(mail)
+    mime = mail.encoded
+    return [mime].pack('m0') if mime.bytesize <= MAX_BYTES
+
+    raise ArgumentError, "The email has #{mime.bytesize} bytes, and Kabar accepts at most #{MAX_BYTES}."
+  end
+
+  # Never change this: a repeated email would get a new key, and be sent again.
+  def key_for(key, to)
+    return SecureRandom.uuid unless key
+
+    salt = ENV.fetch('KABAR_KEY_SALT', '')
+    if salt.empty?
+      raise 'An email with X-Kabar-Key requires KABAR_KEY_SALT. Set it to the output of "openssl rand -hex 16".'
+    end
+
+    "#{key}-#{OpenSSL::HMAC.hexdigest('SHA256', salt, "kabar #{key} #{to.downcase}")[0, 16]}"
+  end
+
+  # Nested, so that a failed insert leaves no row and does not abort a PostgreSQL transaction.
+  def insert(payloads, digest)
+    ActiveRecord::Base.connection_pool.with_connection do |db|
+      db.transaction(requires_new: true) do
+        payloads.each { |payload| insert_row(db, [JSON.generate(payload, ascii_only: true), digest]) }
+      end
+    end
+  end
+
+  # PostgreSQL logs a failed statement, but not its parameters. Rails' adapters for MySQL bind none by default.
+  def insert_row(db, values)
+    return db.exec_query(INSERT, 'Kabar', values) if db.adapter_name.match?(/postg/i)
+
+    db.execute(ActiveRecord::Base.sanitize_sql([INSERT.gsub(/\$\d/, '?'), *values]))
+  end
+end
+
+ActiveSupport.on_load(:action_mailer) { add_delivery_method :kabar, KabarDelivery }
