@@ -736,8 +736,9 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
 
   private static void awaitFocusIn(String css) {
     String focused =
-        "(it => it.checkVisibility() && !it.disabled && !!it.closest('%s'))(document.activeElement)";
-    eventually().until(() -> browser.is(focused.formatted(css)));
+        "(it => it.checkVisibility() && !it.disabled && !!it.closest('%s'))(document.activeElement)"
+            .formatted(css);
+    eventually().until(() -> browser.is(focused));
   }
 
   private static void beginToDiscard(long id) {

@@ -549,8 +549,8 @@ class EmailListPageIT extends ServiceWithWebhooks {
     browser.shows("#search-status", "at most 300 characters");
 
     String requests =
-        "performance.getEntriesByType('resource').filter(it => it.name.endsWith('%s'))";
-    eventually().until(() -> browser.is(requests.formatted("/flow") + ".length > 1"));
+        "performance.getEntriesByType('resource').filter(it => it.name.endsWith('/flow'))";
+    eventually().until(() -> browser.is(requests + ".length > 1"));
 
     assertThat(browser.errors()).singleElement().asString().contains("400");
     assertThat(browser.isVisible("#notice")).isFalse();
