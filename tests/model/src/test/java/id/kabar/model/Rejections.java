@@ -92,7 +92,10 @@ final class Rejections {
         && !customer.hasOrderInKabar();
   }
 
-  /** A correction resolves the dispute if it names the address of the disputed report. */
+  /**
+   * A correction resolves the dispute if it names the address of the disputed report. No correction
+   * names the address of a second customer.
+   */
   private static boolean isDisputed(Report report) {
     Customer customer = report.customer;
     List<Report> orders = customer.reports.stream().filter(Report::carriesOrder).toList();
@@ -116,7 +119,8 @@ final class Rejections {
       disputed.remove(waitingBefore.getFirst().addressAsRead());
     }
     return !report.carriesOrder()
-        && (customer.disputed || !disputed.isEmpty())
-        && !(report.is(CORRECTION) && disputed.contains(report.address()));
+        && (customer.disputed
+            || !(disputed.isEmpty()
+                || (report.is(CORRECTION) && disputed.contains(report.address()))));
   }
 }

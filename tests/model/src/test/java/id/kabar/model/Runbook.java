@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What the shop and an operator repeat after a restore of {@code orders}, or after an outage. */
 final class Runbook {
@@ -61,7 +62,23 @@ final class Runbook {
       }
     }
     entrances.readTable(); // first, because a row's email reaches Kabar only now
-    owed.stream().filter(each -> each.is(Report.Type.EMAIL)).forEach(this::oweErasuresAfter);
+    owed.stream()
+        .filter(each -> each.is(Report.Type.EMAIL) || hasRowThatFailedWithoutIt(each))
+        .forEach(this::oweErasuresAfter);
+  }
+
+  /**
+   * Limit: nothing connects a row to an erased customer while their order is lost. If it fails
+   * then, it keeps its payload until the erasure is repeated, as the runbook requires.
+   */
+  private static boolean hasRowThatFailedWithoutIt(Report order) {
+    return order.carriesOrder()
+        && order.customer.reports.stream()
+            .filter(each -> each.state == State.FAILED_ROW)
+            .anyMatch(
+                each ->
+                    each.rejections.containsAll(
+                        Set.of(RejectionCause.EARLY, RejectionCause.CUSTOMER_ERASED)));
   }
 
   /**

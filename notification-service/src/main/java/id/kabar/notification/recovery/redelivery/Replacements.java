@@ -16,7 +16,6 @@ import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
 import id.kabar.support.addresses.StoredAddress;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,7 +26,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Replaces emails that have certainly not arrived by new ones. Their ids are derived, so a repeated
- * request sends nothing.
+ * request sends nothing. A restore may have undone an earlier request with the same id, so {@link
+ * PossiblySentEmails} learns since when that id may have been in use.
  */
 @Component
 public class Replacements {
@@ -83,7 +83,8 @@ public class Replacements {
             var request =
                 new RedeliveryRequest(
                     order, correctionKey(order, each.email()), null, operator, reason);
-            enqueue(each, request, each.email().progress().at());
+            possiblySent.remember(request.key(), each.email().progress().at());
+            enqueue(each, request);
           }
           String pattern = address.exactPattern();
           resent.set(
@@ -134,10 +135,12 @@ public class Replacements {
               throw new RedeliveryRejected(Obstacle.ALREADY_SENT_AGAIN);
             }
             UUID key = requireNonNull(email.stored()).replayId();
+            if (intent == Intent.REPLACE) { // otherwise the operator has accepted a duplicate
+              possiblySent.remember(key, deadLetter.firstFailedAt());
+            }
             enqueue(
                 RedeliveryPolicy.decide(email, intent, null),
-                new RedeliveryRequest(order, key, null, operator, why),
-                deadLetter.firstFailedAt());
+                new RedeliveryRequest(order, key, null, operator, why));
           });
       return Optional.empty();
     } catch (RedeliveryRejected e) {
@@ -156,12 +159,10 @@ public class Replacements {
     }
   }
 
-  private void enqueue(Decision decision, RedeliveryRequest request, Instant failedAt) {
+  private void enqueue(Decision decision, RedeliveryRequest request) {
     if (decision instanceof Decision.Reject(Obstacle obstacle)) {
       throw new RedeliveryRejected(obstacle);
     }
-    // A restore may have undone an earlier request, which had the same key.
-    possiblySent.remember(request.key(), failedAt);
     resends.enqueue((Decision.SendNew) decision, request);
   }
 
