@@ -7,14 +7,15 @@ import { RequestFailed, accountName, request } from '../session.js';
 const NOTHING_CHANGED = 'Your request changed nothing.';
 
 /**
- * Returns people's new steps on an email and its resends, or without an email, on the order's address.
+ * Returns people's new steps on an email and its resends. Without an email, it returns all but the resends that the user's correction has caused.
  * @param {Order} before
  * @param {Order} after
  * @param {Email} [email]
  */
 function newSteps(before, after, email) {
-  const ids = email ? after.emails.filter(each => (each.resendOf ?? each.id) === (email.resendOf ?? email.id)).map(each => each.id) : [null];
-  return after.steps.filter(step => step.by && step.plain && ids.includes(step.email) && !before.steps.some(known => known.by && known.at === step.at));
+  const ids = email && after.emails.filter(each => (each.resendOf ?? each.id) === (email.resendOf ?? email.id)).map(each => each.id);
+  const matters = (/** @type {Step} */ step) => ids ? ids.includes(step.email) : step.step !== 'SENT_AGAIN' || !mayBeOwn(step);
+  return after.steps.filter(step => step.by && step.plain && matters(step) && !before.steps.some(known => known.by && known.at === step.at));
 }
 
 /** A correction has the account's name only masked, if that is an address. @param {Step} step */

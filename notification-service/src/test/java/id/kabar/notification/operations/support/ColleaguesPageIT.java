@@ -98,6 +98,24 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
     browser.shows("#emails > :nth-child(2) .summary", "accepted");
   }
 
+  @Test
+  void correctionThatSendsNothingNamesTheColleagueWhoHandledTheEmail() {
+    given("bounced");
+    open("agent");
+    browser.click("#emails .correct-address");
+    browser.find("#act-to").sendKeys("siti@neu.example");
+    holdChanges();
+    browser.click("#act-do");
+
+    colleague("handled");
+    ORDERS.showsCorrection(order, "siti@neu.example", "agent");
+    browser.run("release()");
+
+    browser.shows("#notice", "The address was corrected");
+    assertThat(browser.text("#notice"))
+        .contains(FASTER, "Marked as handled by operator", "No email was sent again");
+  }
+
   @ParameterizedTest
   @CsvSource({"agent", "agent@toko.example"})
   void ownCorrectionIsNotTakenForAColleagues(String account) {
