@@ -308,6 +308,13 @@ public record EmailFacts(
         && wasCorrectedBetween(requireNonNullElse(stored.resentAt(), event.occurredAt()), time);
   }
 
+  /** The masked recipient of a resend, unless a correction may have changed it since. */
+  public @Nullable String resentTo() {
+    return stored == null || wasCorrectedBefore(records.addressedUntil(stored))
+        ? null
+        : stored.shownRecipient(event);
+  }
+
   /** Whether the order's address was corrected after the last attempt had ended. */
   public boolean wasCorrectedSince() {
     return event != null && event.isForCustomer() && endedBeforeAnyOf(corrections());
@@ -321,11 +328,7 @@ public record EmailFacts(
     if (stored == null || !followsItsEvent()) {
       return false;
     }
-    Instant attempted =
-        requireNonNullElse(
-            stored.sentAt(),
-            deadLetter().map(DeadLetter::lastFailedAt).orElse(stored.receivedAt()));
-    return corrections.stream().anyMatch(attempted::isBefore);
+    return corrections.stream().anyMatch(records.lastAttemptOf(stored)::isBefore);
   }
 
   /**

@@ -1,5 +1,7 @@
 package id.kabar.notification.status;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.StoredHeaders;
@@ -167,6 +169,17 @@ public record OrderRecords(
 
   public Optional<DeadLetter> deadLetterOf(UUID email) {
     return deadLetters.stream().filter(each -> email.equals(each.eventId())).findFirst();
+  }
+
+  /** Until when a correction may have changed the address of this email. */
+  public Instant addressedUntil(StoredEmail email) {
+    return email.dueAt() != null ? Instant.MAX : lastAttemptOf(email);
+  }
+
+  Instant lastAttemptOf(StoredEmail email) {
+    return requireNonNullElse(
+        email.sentAt(),
+        deadLetterOf(email.eventId()).map(DeadLetter::lastFailedAt).orElse(email.receivedAt()));
   }
 
   /** Whether the email has failed because its address does not exist, even if it is closed. */

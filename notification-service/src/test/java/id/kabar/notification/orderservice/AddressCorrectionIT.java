@@ -160,6 +160,27 @@ class AddressCorrectionIT extends RunningService {
   }
 
   @Test
+  void historyDoesNotNameTheAddressThatAResendHadBeforeACorrection() {
+    UUID order = paidOrder(event);
+    awaitSent(event);
+    UUID key = UUID.randomUUID();
+    PROVIDER.holdResponses();
+    operator().post("/orders/" + order + "/emails/" + event + "/send-again", Map.of("key", key));
+
+    ORDERS.showsCorrection(order, RIGHT);
+    JsonNode pending = get("/orders/" + order);
+    PROVIDER.releaseResponses();
+    awaitSent(key);
+
+    assertThat(List.of(pending, get("/orders/" + order)))
+        .allSatisfy(
+            history ->
+                assertThat(history.toString())
+                    .contains("Sent again by operator")
+                    .doesNotContain("@pelanggan", "the same address"));
+  }
+
+  @Test
   void resendThatAnErasureOvertakesIsRejected() {
     UUID order = paidOrder(event);
     awaitSent(event);

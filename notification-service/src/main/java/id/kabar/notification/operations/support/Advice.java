@@ -222,7 +222,7 @@ record Advice(String summary, List<EmailAction> actions) {
     if (Objects.equals(next.redirected(), false) && email.isOneOffResendForCustomer()) {
       return "Sent again to the customer's address.";
     }
-    if (email.wasCorrectedBefore(requireNonNull(next.resentAt()))
+    if (email.wasCorrectedBefore(email.records().addressedUntil(next))
         || (own.recipient() == null ? redirected : !own.recipient().equals(next.recipient()))) {
       return "Sent again to the corrected address.";
     }

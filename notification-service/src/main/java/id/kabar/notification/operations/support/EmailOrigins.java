@@ -62,10 +62,6 @@ record EmailOrigins(
     return Optional.ofNullable(event).map(OrderEvent::eventId).flatMap(messages::email);
   }
 
-  @Nullable String resentTo(StoredEmail resend) {
-    return resend.shownRecipient(records.eventOf(resend.eventId(), events).orElse(null));
-  }
-
   /** A typed reason may name the customer, so it is shown only as long as the email's data. */
   @Nullable String shownReason(@Nullable UUID email, @Nullable String reason) {
     return email == null

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param resendOf the email that it repeats
  * @param copyOf for the shop's copy: the customer's email
  * @param redirected whether it is a resend to a one-off address
- * @param resentTo for a resend: its masked recipient, unless that was erased or has expired
+ * @param resentTo for a resend: its masked recipient, unless that was erased, has expired, or was
+ *     corrected before it was sent
  * @param waitsFor null if nothing more is going to happen
  * @param label the situation in a few plain words
  * @param handled whether a person discarded it after the provider had rejected or bounced it
@@ -134,7 +135,7 @@ record EmailStatus(
         stored == null ? null : stored.originalId(),
         stored == null ? null : stored.copyOf(),
         email.isRedirected(),
-        stored == null ? null : stored.shownRecipient(email.event()),
+        email.resentTo(),
         Waits.of(email),
         situation,
         Labels.of(situation),

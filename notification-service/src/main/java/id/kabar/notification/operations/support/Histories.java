@@ -238,7 +238,8 @@ class Histories {
             + " "
             + (email.key() == null || email.message() ? "" : "'" + email.key() + "' ");
     if (email.duringCorrection()) {
-      return subject + "was being sent during a correction, so it may have gone to either address.";
+      return subject
+          + "may have gone to either address, because a correction followed the start of its first attempt.";
     }
     if (email.beforeCorrection() && email.situation().isSuccess()) {
       return subject + "was sent before the address was corrected.";

@@ -62,7 +62,7 @@ final class Timeline {
     activity.corrections().forEach(timeline::correction);
     activity.rejectedReports().forEach(timeline::rejection);
     records.losses().forEach(timeline::loss);
-    records.emails().forEach(timeline::email);
+    records.emails().forEach(email -> timeline.email(email, emails));
     records.attempts().forEach(timeline::attempt);
     records.reports().forEach(report -> timeline.report(report, records));
     records.deadLetters().forEach(deadLetter -> timeline.deadLetter(deadLetter, records));
@@ -160,13 +160,20 @@ final class Timeline {
     }
   }
 
-  private void email(StoredEmail email) {
+  private void email(StoredEmail email, List<EmailFacts> emails) {
     UUID id = email.eventId();
     String name =
         (email.copyOf() == null ? "" : "shop's copy of the ")
             + nameOf(origins.of(id, email.type()).kind());
     if (email.resentAt() != null) {
-      String to = suffix(" to ", origins.resentTo(email));
+      String to =
+          suffix(
+              " to ",
+              emails.stream()
+                  .filter(it -> id.equals(it.id()))
+                  .findAny()
+                  .map(EmailFacts::resentTo)
+                  .orElse(null));
       add(
           email.resentAt(),
           "SENT_AGAIN",
