@@ -734,7 +734,7 @@ CREATE TRIGGER move_dead_letter BEFORE UPDATE OF state ON dead_letter FOR EACH R
     WHEN (((new.event_id IS NOT NULL) AND (new.state = ANY (ARRAY['OPEN', 'DISCARDED']))))
     EXECUTE FUNCTION place_dead_letter();
 CREATE TRIGGER note_finished_email AFTER INSERT OR UPDATE OF state ON dead_letter FOR EACH ROW
-    WHEN (((new.event_id IS NOT NULL) AND ((new.state = 'DISCARDED') OR is_reported_failure(new.cause))))
+    WHEN (((new.event_id IS NOT NULL) AND ((new.state = 'DISCARDED') <> is_reported_failure(new.cause))))
     EXECUTE FUNCTION note_finished_email();
 CREATE TRIGGER place_dead_letter BEFORE INSERT OR UPDATE OF event_id ON dead_letter FOR EACH ROW
     WHEN (((new.event_id IS NOT NULL) AND (new.email_received_at IS NULL))) EXECUTE FUNCTION place_dead_letter();
@@ -1367,9 +1367,9 @@ WITH (autovacuum_vacuum_threshold='1000', autovacuum_vacuum_scale_factor='0');
 ALTER TABLE finished_email ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY;
 ALTER TABLE finished_email ADD CONSTRAINT finished_email_pkey PRIMARY KEY (id);
 
--- Triggers on processed_event, when an email becomes SENT or ERASED, and on dead_letter, when one is discarded, or one
--- of a bounce or reported failure is added or changes its state. Queues the email in finished_email in the same
--- transaction, so that no outcome is lost. email_outcome determines the outcome when it is posted.
+-- Triggers on processed_event, when an email becomes SENT or ERASED, and on dead_letter, when one of an unsent email is
+-- discarded, or one of a bounce or reported failure is added, reopened or resolved. Queues the email in finished_email in
+-- the same transaction, so that no outcome is lost. email_outcome determines the outcome when it is posted.
 create function note_finished_email() returns trigger language plpgsql as $$
 begin
     insert into finished_email (event_id) values (new.event_id);
