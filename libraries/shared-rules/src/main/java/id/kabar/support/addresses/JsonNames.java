@@ -23,6 +23,9 @@ public final class JsonNames {
   private static final Pattern STRING =
       Pattern.compile("(?s)\"((?:[^\"\\\\]++|\\\\.)*+)(?:\"(\\s*+:)?)?");
 
+  /** An at sign, also as in a URL, or an escape that may stand for one. */
+  private static final Pattern AT_SIGN = Pattern.compile("@|%40|\\\\u");
+
   private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
   private static final Pattern NEEDS_ESCAPE = Pattern.compile("[\"\\\\\\p{Cntrl}\\p{Cs}]");
 
@@ -40,11 +43,26 @@ public final class JsonNames {
    * @param replacement gets a name without its escapes
    */
   public static String replace(String json, UnaryOperator<String> replacement) {
-    if (namesIn(json).allMatch(name -> replacement.apply(name).equals(name))) {
+    if (!changesAnyName(json, replacement)) {
       return json;
     }
     var names = new JsonNames(json);
     return STRING.matcher(json).replaceAll(it -> isName(it) ? names.rename(it, replacement) : "$0");
+  }
+
+  /** Allocates nothing for an ordinary name, because a payload can have a million of them. */
+  private static boolean changesAnyName(String json, UnaryOperator<String> replacement) {
+    Matcher string = STRING.matcher(json);
+    Matcher atSign = AT_SIGN.matcher(json);
+    while (string.find()) {
+      if (isName(string) && atSign.region(string.start(), string.end()).find()) {
+        String name = unescape(string);
+        if (!replacement.apply(name).equals(name)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private String rename(MatchResult string, UnaryOperator<String> replacement) {

@@ -129,7 +129,12 @@ final class PayloadAddresses {
   }
 
   private PayloadAddresses withNamesErased(StoredAddress address) {
-    byte[] json = address.eraseFromNames(new String(payload.start(), UTF_8)).getBytes(UTF_8);
+    String stored = new String(payload.start(), UTF_8);
+    String renamed = address.eraseFromNames(stored);
+    if (renamed.equals(stored)) {
+      return this;
+    }
+    byte[] json = renamed.getBytes(UTF_8);
     return new PayloadAddresses(
         new Payload(json, json.length, payload.partBytes(), _ -> new byte[0]));
   }
