@@ -93,7 +93,11 @@ class DatabaseOutageTest {
 
     runFor(300);
 
-    assertThat(channel.messages).singleElement().asString().contains("Problem");
+    assertThat(channel.messages)
+        .singleElement()
+        .asString()
+        .contains("Problem: Customers' emails", "The database", "10:00 UTC")
+        .doesNotContain("ani@");
   }
 
   @Test
@@ -111,7 +115,11 @@ class DatabaseOutageTest {
       runFor(20);
     }
 
-    assertThat(channel.messages).singleElement().asString().contains("Problem");
+    assertThat(channel.messages)
+        .singleElement()
+        .asString()
+        .contains("Problem: Customers' emails", "The database", "10:00 UTC")
+        .doesNotContain("ani@");
   }
 
   @Test

@@ -146,9 +146,14 @@ interface WaitingContract extends ShopOutboxSteps {
   }
 
   @ParameterizedTest
-  @CsvSource({"row, , 1", "request, , 1", "row, 2026-01-01, 2", "request, 2026-01-01, 2"})
+  @CsvSource({
+    "row, , OrderPaid",
+    "request, , OrderPaid",
+    "row, 2026-01-01, OrderPaid PaidOrderCancelled",
+    "request, 2026-01-01, OrderPaid PaidOrderCancelled"
+  })
   default void cancellationThatThePaymentOvertookAppliesOnlyIfItIsDatedAfterIt(
-      String entrance, @Nullable String paidOn, int events) {
+      String entrance, @Nullable String paidOn, String events) {
     insert("cancellation", "A", "{\"orderNumber\": \"#\"}");
     insert("cancellation", "A", "{\"orderNumber\": \"#\"}");
     drain();
@@ -162,9 +167,9 @@ interface WaitingContract extends ShopOutboxSteps {
     }
 
     assertThat(drain()).containsOnly("done");
-    assertThat(events("A")).hasSize(events);
+    assertThat(eventTypes("A")).containsExactly(events.split(" "));
     assertThat(String.valueOf(column("warnings").getFirst()).contains("cancelledAt"))
-        .isEqualTo(events == 1);
+        .isEqualTo(paidOn == null);
   }
 
   @Test
@@ -174,6 +179,15 @@ interface WaitingContract extends ShopOutboxSteps {
     shop().execute("update kabar_outbox set created_at = '2026-01-01 00:00:00'");
 
     assertThat(drain()).containsOnly("done");
-    assertThat(events("A")).hasSize(2);
+    assertThat(eventTypes("A")).containsExactly("OrderPaid", "PaidOrderCancelled");
+  }
+
+  private List<String> eventTypes(String order) {
+    return api()
+        .sql()
+        .queryForList(
+            "select event_type from outbox_event where payload ->> 'orderNumber' = ? order by position",
+            String.class,
+            prefix() + order);
   }
 }

@@ -86,8 +86,12 @@ class XOAuth2IT {
     EmailProvider provider =
         provider("email.smtp.oauth2.token-uri=http://127.0.0.1:" + Ports.free() + "/token");
 
-    assertThat(FailureClassifier.classify(failureOf(provider, BUDI)))
-        .isEqualTo(FailureKind.UNAVAILABLE);
+    FailureReport report = failureOf(provider, BUDI);
+
+    assertThat(report.stage()).isEqualTo(Stage.LOGIN);
+    assertThat(report.describe()).contains("No OAuth 2.0 token");
+    assertThat(report.settings()).contains("email.smtp.oauth2");
+    assertThat(FailureClassifier.classify(report)).isEqualTo(FailureKind.UNAVAILABLE);
   }
 
   @Test
