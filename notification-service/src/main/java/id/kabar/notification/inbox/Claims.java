@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -197,7 +196,7 @@ public class Claims {
       }
       window = Math.max(request.limit(), nextWindow(window, rows));
     }
-    if (request.sendingThrough() != null) {
+    if (request.markTiming() instanceof MarkTiming.AtClaim) {
       checkpoints.noteClaimed(claimed.size());
     }
     return claimed;
@@ -212,7 +211,12 @@ public class Claims {
     Map<String, Object> parameters = new HashMap<>(rules);
     parameters.put("claim", token);
     parameters.put("lifetime", request.lifetime().toString());
-    parameters.put("sendingThrough", Objects.requireNonNullElse(request.sendingThrough(), ""));
+    parameters.put(
+        "sendingThrough",
+        switch (request.markTiming()) {
+          case MarkTiming.AtClaim(String provider) -> provider;
+          case MarkTiming.AtHandover() -> "";
+        });
     parameters.put("large", request.lane().isLarge());
     parameters.put("bulk", request.lane().isBulk());
     parameters.put("mode", mode.name());

@@ -13,8 +13,6 @@ import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.sending.state.SendingState;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.springframework.stereotype.Component;
@@ -30,13 +28,6 @@ class Claimer implements Turns.Queues {
   /** How far ahead of its rate limit slot an email is claimed: two polls. */
   private static final Duration MAX_SLOT_WAIT = Duration.ofSeconds(1);
 
-  /**
-   * An occasional claim without a due email keeps the statement prepared and planned. Otherwise the
-   * first email after an idle period would wait for that. Not under a rate limit, where even an
-   * empty claim writes.
-   */
-  private static final int POLLS_PER_IDLE_CLAIM = 20;
-
   private final Claims claims;
   private final Dispatcher dispatcher;
   private final LargeEmailLimits limits;
@@ -46,12 +37,8 @@ class Claimer implements Turns.Queues {
   private final RateLimit rateLimit;
   private final TransactionTemplate transaction;
   private final Duration claimLifetime;
-
-  /** The lanes that may hold due emails that are not claimed. */
-  private final Set<Lane> backlog = ConcurrentHashMap.newKeySet();
-
+  private final Backlog backlog = new Backlog();
   private final Turns turns = new Turns(this);
-  private long idlePolls;
 
   Claimer(
       Claims claims,
@@ -76,32 +63,30 @@ class Claimer implements Turns.Queues {
 
   /** The next poll finds the bulk emails, and the large ones that a claim has moved. */
   void onEnqueued() {
-    backlog.add(Lane.SMALL);
+    backlog.add(List.of(Lane.SMALL));
   }
 
   /** Picks up what time and other instances have changed. */
   void poll() {
     sending.refresh();
-    backlog.clear();
-    backlog.addAll(claims.dueLanes());
-    if (backlog.isEmpty() && !rateLimit.isEnabled() && ++idlePolls % POLLS_PER_IDLE_CLAIM == 0) {
-      backlog.add(Lane.SMALL);
+    backlog.reload(claims::dueLanes);
+    if (!rateLimit.isEnabled()) { // under a rate limit, even an empty claim writes
+      backlog.keepClaimPrepared();
     }
   }
 
   /** Returns whether any email was claimed. */
   boolean claimDue() {
-    backlog.addAll(claims.takeWokenLanes());
-    // The result of a probe may allow the next one.
-    List<Lane> afterProbe =
-        !backlog.isEmpty()
-                && sending.status().mode() == SendingMode.SUSPENDED
-                && !dispatcher.isIdle()
-            ? List.copyOf(backlog)
-            : List.of();
+    backlog.add(claims.takeWokenLanes());
+    // The result of a probe may allow the next one, so an empty claim removes no lane meanwhile.
+    List<Lane> afterProbe = mayAwaitProbe() ? backlog.lanes() : List.of();
     boolean claimed = turns.claimBatch();
-    backlog.addAll(afterProbe);
+    backlog.add(afterProbe);
     return claimed;
+  }
+
+  private boolean mayAwaitProbe() {
+    return sending.status().mode() == SendingMode.SUSPENDED && !dispatcher.isIdle();
   }
 
   @Override
@@ -116,7 +101,7 @@ class Claimer implements Turns.Queues {
 
   @Override
   public List<ClaimedEmail> claim(Lane lane, int limit) {
-    if (!backlog.remove(lane)) {
+    if (!backlog.take(lane)) {
       return List.of();
     }
     SendingMode mode = sending.status().mode();
@@ -134,7 +119,7 @@ class Claimer implements Turns.Queues {
       Lane lane, int limit, Route route, IntFunction<List<ClaimedEmail>> claim) {
     int capacity = Math.min(dispatcher.freeCapacity(route), limits.room(lane, route.limit()));
     if (capacity == 0) {
-      backlog.add(lane); // the next result frees capacity
+      backlog.onClaimed(lane, 0, capacity); // the next result frees capacity
       return List.of();
     }
     return claim.apply(Math.min(capacity, limit));
@@ -174,9 +159,7 @@ class Claimer implements Turns.Queues {
 
   private List<ClaimedEmail> dispatch(Lane lane, List<ClaimedEmail> emails, int limit) {
     dispatcher.dispatch(emails);
-    if (emails.size() == limit) {
-      backlog.add(lane);
-    }
+    backlog.onClaimed(lane, emails.size(), limit);
     return emails;
   }
 
@@ -190,9 +173,7 @@ class Claimer implements Turns.Queues {
               int slots = Math.min(limit, rateLimit.slotsWithin(MAX_SLOT_WAIT));
               List<ClaimedEmail> emails =
                   slots == 0 ? List.of() : claim.apply(request(lane, slots));
-              if (emails.size() == slots) {
-                backlog.add(lane);
-              }
+              backlog.onClaimed(lane, emails.size(), slots);
               return new Scheduled(emails, rateLimit.reserve(emails.size()));
             });
     dispatcher.dispatch(scheduled.emails(), scheduled.delay(), rateLimit.interval());
@@ -204,7 +185,7 @@ class Claimer implements Turns.Queues {
         lane,
         limit,
         LargeEmailLimits.claimLifetime(lane, claimLifetime),
-        routes.providerMarkedAtClaim(),
+        routes.markTiming(),
         composer.fixedAttachmentBytes());
   }
 }

@@ -1,6 +1,7 @@
 package id.kabar.notification.sending;
 
 import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.MarkTiming;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
 import id.kabar.notification.inbox.Sent;
@@ -24,7 +25,7 @@ class Dispatcher {
 
   private final EmailSender sender;
   private final Drafts drafts;
-  private final ProviderCalls calls;
+  private final RunState state;
   private final Routes routes;
   private final ResultWriter writer;
   private final LargeEmailLimits limits;
@@ -37,13 +38,13 @@ class Dispatcher {
   Dispatcher(
       EmailSender sender,
       Drafts drafts,
-      ProviderCalls calls,
+      RunState state,
       Routes routes,
       ResultWriter writer,
       LargeEmailLimits limits) {
     this.sender = sender;
     this.drafts = drafts;
-    this.calls = calls;
+    this.state = state;
     this.routes = routes;
     this.writer = writer;
     this.limits = limits;
@@ -52,12 +53,17 @@ class Dispatcher {
   /** How many more emails this instance may claim for a route. */
   int freeCapacity(Route route) {
     int claimed = held.get();
-    return isRunning() ? Math.max(0, route.claimLimit(claimed) - claimed - resultsInCapacity()) : 0;
+    return state.isRunning()
+        ? Math.max(0, route.claimLimit(claimed) - claimed - resultsInCapacity())
+        : 0;
   }
 
   /** Results that the next handover commits must not delay the claim of its email. */
   private int resultsInCapacity() {
-    return routes.providerMarkedAtClaim() == null ? 0 : writer.pending();
+    return switch (routes.markTiming()) {
+      case MarkTiming.AtHandover _ -> 0;
+      case MarkTiming.AtClaim _ -> writer.pending();
+    };
   }
 
   void dispatch(List<ClaimedEmail> emails) {
@@ -100,7 +106,9 @@ class Dispatcher {
     route.acquirePermit();
     try {
       Result result =
-          isRunning() ? sender.send(email, route, draft) : Retry.notTried(email, Duration.ZERO);
+          state.isRunning()
+              ? sender.send(email, route, draft)
+              : Retry.notTried(email, Duration.ZERO);
       record(result, route);
     } finally {
       route.releasePermit();
@@ -128,7 +136,7 @@ class Dispatcher {
 
   /** Results wait only while they take little of the capacity. */
   private Duration untilResultsAreDue() {
-    return isRunning()
+    return state.isRunning()
             && resultsInCapacity() < Math.max(1, routes.primary().claimLimit(held.get()) / 4)
         ? writer.untilNextFlush()
         : Duration.ZERO;
@@ -148,15 +156,5 @@ class Dispatcher {
 
   boolean isIdle() {
     return held.get() == 0 && writer.pending() == 0;
-  }
-
-  boolean isRunning() {
-    return calls.isEnabled();
-  }
-
-  /** While not running, calls in flight finish and all other claims are released. */
-  void setRunning(boolean value) {
-    calls.setEnabled(value);
-    wakeUp();
   }
 }

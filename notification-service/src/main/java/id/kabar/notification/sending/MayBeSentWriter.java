@@ -19,8 +19,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes "this email may be sent" durable before its last bytes leave the process. It is not needed
- * where the claim has made that mark: for a provider with idempotency keys and without a fallback.
+ * Makes "this email may be sent" durable before its last bytes leave the process, unless the claim
+ * has done so: see {@link id.kabar.notification.inbox.MarkTiming}.
  *
  * <p>Every mark updates the ledger's one checkpoint row, so marks cannot commit concurrently. This
  * is a group commit without a delay: one statement at a time marks all emails that have

@@ -65,9 +65,8 @@ class Outcomes {
   }
 
   Outcome callFailed(ClaimedEmail email, Route route, Failure failure) {
-    Result result =
-        retries.afterFailure(
-            email, route.provider(), failure, route.state().isActive(), sending.status().forced());
+    var now = RetryPolicy.Sending.of(route.state().isActive(), sending.status().forced());
+    Result result = retries.afterFailure(email, route.provider(), failure, now);
     return new Outcome(failure.outcome(), result, true);
   }
 

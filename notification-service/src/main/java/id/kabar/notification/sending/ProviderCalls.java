@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.FailedCalls;
+import id.kabar.notification.inbox.MarkTiming;
 import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.provider.EmailNotSent;
@@ -44,6 +45,7 @@ class ProviderCalls {
   /** For recording the result before the claim expires. */
   private static final Duration WRITE_MARGIN = Duration.ofSeconds(2);
 
+  private final RunState state;
   private final Routes routes;
   private final MayBeSentWriter mayBeSent;
   private final RateLimit rateLimit;
@@ -52,9 +54,9 @@ class ProviderCalls {
   private final CorrectedOrders corrected;
   private final Retry retry;
   private final Duration claimLifetime;
-  private volatile boolean enabled;
 
   ProviderCalls(
+      RunState state,
       Routes routes,
       MayBeSentWriter mayBeSent,
       RateLimit rateLimit,
@@ -63,6 +65,7 @@ class ProviderCalls {
       CorrectedOrders corrected,
       RetryRegistry retries,
       EmailProviders providers) {
+    this.state = state;
     this.routes = routes;
     this.mayBeSent = mayBeSent;
     this.rateLimit = rateLimit;
@@ -84,18 +87,9 @@ class ProviderCalls {
                 thrown -> thrown instanceof CallFailed failed && failed.retryable));
   }
 
-  boolean isEnabled() {
-    return enabled;
-  }
-
-  /** While disabled, no call or retry starts, so a shutdown waits only for those in flight. */
-  void setEnabled(boolean value) {
-    enabled = value;
-  }
-
   /** Whether the route would take the email now. {@link Attempt#mayCall} decides finally. */
   boolean isOpen(Route route, ClaimedEmail claimed) {
-    return enabled && routes.mayCall(route, claimed);
+    return state.isRunning() && routes.mayCall(route, claimed);
   }
 
   Outcome send(ClaimedEmail email, Ready ready, Route route) {
@@ -208,7 +202,7 @@ class ProviderCalls {
     /** The adapter calls this just before the provider can accept the email. */
     @Override
     public void begin() {
-      if (!handedOver && routes.providerMarkedAtClaim() == null) {
+      if (!handedOver && routes.markTiming() instanceof MarkTiming.AtHandover) {
         mayBeSent.mark(claimed, route.provider().identity());
       }
       handedOver = true;

@@ -27,6 +27,7 @@ public class SendLoop implements SmartLifecycle {
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
   private static final Duration MIN_STOP_TIMEOUT = Duration.ofSeconds(8);
 
+  private final RunState state;
   private final Claimer claimer;
   private final Dispatcher dispatcher;
   private final LargeEmailLimits limits;
@@ -40,6 +41,7 @@ public class SendLoop implements SmartLifecycle {
   private long polledAt = System.nanoTime() - POLL_INTERVAL.toNanos();
 
   SendLoop(
+      RunState state,
       Claimer claimer,
       Dispatcher dispatcher,
       LargeEmailLimits limits,
@@ -48,6 +50,7 @@ public class SendLoop implements SmartLifecycle {
       OutageHold outageHold,
       EmailProviders providers,
       SendLoopHealth health) {
+    this.state = state;
     this.claimer = claimer;
     this.dispatcher = dispatcher;
     this.limits = limits;
@@ -116,14 +119,15 @@ public class SendLoop implements SmartLifecycle {
 
   @Override
   public void start() {
-    dispatcher.setRunning(true);
+    state.start();
     thread = Thread.ofPlatform().daemon().name("inbox").start(this::run);
   }
 
   /** Waits for the calls in flight and their results. */
   @Override
   public void stop() {
-    dispatcher.setRunning(false);
+    state.stop();
+    dispatcher.wakeUp();
     try {
       if (thread != null && !thread.join(stopTimeout())) {
         thread.interrupt();
@@ -142,7 +146,7 @@ public class SendLoop implements SmartLifecycle {
 
   @Override
   public boolean isRunning() {
-    return dispatcher.isRunning();
+    return state.isRunning();
   }
 
   /** Starts before the Kafka listeners and stops after them. */

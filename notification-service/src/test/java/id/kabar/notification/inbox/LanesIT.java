@@ -174,6 +174,7 @@ class LanesIT {
   }
 
   private static List<ClaimedEmail> claim(Lane lane, Map<String, Long> fixedBytes) {
-    return store.claims.claim(new ClaimRequest(lane, 1, LIFETIME, null, fixedBytes));
+    return store.claims.claim(
+        new ClaimRequest(lane, 1, LIFETIME, new MarkTiming.AtHandover(), fixedBytes));
   }
 }

@@ -481,7 +481,8 @@ class QueuePlansIT {
 
   @Test
   void pollOfTheLargeLaneReadsNothingOfASmallBacklog() {
-    var request = new ClaimRequest(Lane.LARGE, 1, GivenStore.LIFETIME, null, Map.of());
+    var request =
+        new ClaimRequest(Lane.LARGE, 1, GivenStore.LIFETIME, new MarkTiming.AtHandover(), Map.of());
     Runnable poll = () -> assertThat(store.claims.claim(request)).isEmpty();
     planOnEmptyTables(poll);
     fill(20_000);

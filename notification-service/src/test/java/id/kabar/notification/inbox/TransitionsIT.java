@@ -298,7 +298,9 @@ class TransitionsIT {
     for (NewEmail expected : List.of(untried, email, untried)) {
       store.run("update provider set shut_until = now() - interval '1 s'");
       assertThat(store.claim()).isEmpty();
-      var request = new ClaimRequest(Lane.SMALL, 1, Duration.ofMinutes(5), null, Map.of());
+      var request =
+          new ClaimRequest(
+              Lane.SMALL, 1, Duration.ofMinutes(5), new MarkTiming.AtHandover(), Map.of());
       ClaimedEmail probe = store.claims.claimProbe(request).getFirst();
       assertThat(probe.eventId()).isEqualTo(id(expected));
       assertThat(store.claims.claimProbe(request)).as("a second probe").isEmpty();

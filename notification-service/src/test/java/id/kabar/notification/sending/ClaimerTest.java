@@ -6,6 +6,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
@@ -16,6 +17,7 @@ import id.kabar.notification.inbox.ClaimRequest;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
 import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.inbox.MarkTiming;
 import id.kabar.notification.sending.state.RateLimit;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingMode;
@@ -56,6 +58,7 @@ class ClaimerTest {
   @BeforeEach
   void sendingIsActive() {
     when(sending.status().mode()).thenReturn(SendingMode.ACTIVE);
+    doReturn(new MarkTiming.AtHandover()).when(routes).markTiming();
     when(routes.activeFallback()).thenReturn(Optional.empty());
     when(routes.primary().limit()).thenReturn(8);
     when(dispatcher.freeCapacity(any())).thenReturn(8);

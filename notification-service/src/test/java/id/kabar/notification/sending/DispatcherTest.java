@@ -3,6 +3,7 @@ package id.kabar.notification.sending;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
@@ -11,6 +12,7 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.MarkTiming;
 import id.kabar.notification.sending.state.Route;
 import id.kabar.notification.sending.state.Routes;
 import java.time.Duration;
@@ -24,10 +26,10 @@ import org.mockito.InOrder;
 
 class DispatcherTest {
 
-  private final ProviderCalls calls = mock();
+  private final RunState state = new RunState();
   private final Routes routes = mock(Routes.class, RETURNS_DEEP_STUBS);
   private final ResultWriter writer = mock();
-  private final Dispatcher dispatcher = new Dispatcher(null, null, calls, routes, writer, null);
+  private final Dispatcher dispatcher = new Dispatcher(null, null, state, routes, writer, null);
 
   @ParameterizedTest
   @CsvSource({"false, 1, 128", "true, 32, 128", "true, 1, 2", "true, 1, 0"})
@@ -56,7 +58,7 @@ class DispatcherTest {
     given(true, 8, 16);
     assertThat(dispatcher.freeCapacity(routes.primary())).isEqualTo(8);
 
-    when(routes.providerMarkedAtClaim()).thenReturn(null);
+    doReturn(new MarkTiming.AtHandover()).when(routes).markTiming();
     dispatcher.writeResults();
 
     assertThat(dispatcher.freeCapacity(routes.primary())).isEqualTo(16);
@@ -66,10 +68,10 @@ class DispatcherTest {
   @Test
   void failureWithoutAnIdempotencyKeyIsWrittenBeforeItsPermitIsReleased() {
     Route route = mock(Route.class, RETURNS_DEEP_STUBS);
-    when(calls.isEnabled()).thenReturn(true);
+    state.start();
     when(routes.choose(any())).thenReturn(route);
 
-    new Dispatcher(mock(), mock(), calls, routes, writer, mock())
+    new Dispatcher(mock(), mock(), state, routes, writer, mock())
         .dispatch(List.of(mock(ClaimedEmail.class)));
 
     verify(route, timeout(60_000)).releasePermit();
@@ -86,7 +88,7 @@ class DispatcherTest {
     ClaimedEmail email = mock();
     Drafts drafts = mock();
     Drafts.Draft draft = mock();
-    when(calls.isEnabled()).thenReturn(true);
+    state.start();
     when(routes.choose(any())).thenReturn(route);
     var drafting = new CyclicBarrier(2, () -> verify(route, never()).acquirePermit());
     when(drafts.composeAhead(email, route, 2))
@@ -96,16 +98,18 @@ class DispatcherTest {
               return draft;
             });
 
-    new Dispatcher(sender, drafts, calls, routes, writer, mock()).dispatch(List.of(email, email));
+    new Dispatcher(sender, drafts, state, routes, writer, mock()).dispatch(List.of(email, email));
 
     verify(sender, timeout(60_000).times(2)).send(email, route, draft);
   }
 
   private void given(boolean running, int results, int claimLimit) {
-    when(calls.isEnabled()).thenReturn(running);
+    if (running) {
+      state.start();
+    }
     when(writer.pending()).thenReturn(results);
     when(writer.untilNextFlush()).thenReturn(Duration.ofMillis(1));
-    when(routes.providerMarkedAtClaim()).thenReturn("http");
+    doReturn(new MarkTiming.AtClaim("http")).when(routes).markTiming();
     when(routes.primary().claimLimit(0)).thenReturn(claimLimit);
   }
 }

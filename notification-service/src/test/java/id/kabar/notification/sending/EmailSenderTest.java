@@ -21,6 +21,7 @@ import id.kabar.notification.inbox.Erased;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.inbox.MarkTiming;
 import id.kabar.notification.inbox.MayBeSentMarks;
 import id.kabar.notification.inbox.Result;
 import id.kabar.notification.inbox.Retry;
@@ -99,7 +100,7 @@ class EmailSenderTest {
         }
       };
 
-  private ProviderCalls providerCalls;
+  private final RunState state = new RunState();
 
   @BeforeEach
   void everythingWorks() {
@@ -113,9 +114,10 @@ class EmailSenderTest {
 
   @Test
   void claimRecordsMayBeSentOnlyWithIdempotencyKeys() {
-    assertThat(routes("http", accepting).providerMarkedAtClaim()).isEqualTo("http@default");
+    assertThat(routes("http", accepting).markTiming())
+        .isEqualTo(new MarkTiming.AtClaim("http@default"));
     assertThat(routes("http", accepting).primary().limit()).isEqualTo(64);
-    assertThat(routes("ses", accepting).providerMarkedAtClaim()).isNull();
+    assertThat(routes("ses", accepting).markTiming()).isEqualTo(new MarkTiming.AtHandover());
     assertThat(routes("ses", accepting).primary().limit()).isEqualTo(10);
   }
 
@@ -142,7 +144,7 @@ class EmailSenderTest {
               return "id-" + calls.incrementAndGet();
             });
     Routes routes = routes("smtp", server);
-    var dispatcher = new Dispatcher(sender(routes), drafts, providerCalls, routes, writer, mock());
+    var dispatcher = new Dispatcher(sender(routes), drafts, state, routes, writer, mock());
 
     dispatcher.dispatch(
         List.of(GivenEmails.message(), GivenEmails.message(), GivenEmails.message()));
@@ -347,7 +349,7 @@ class EmailSenderTest {
     when(downloads.download(any(), any()))
         .thenAnswer(
             _ -> {
-              providerCalls.setEnabled(false);
+              state.stop();
               return new Download.Complete(List.of(file("invoice.pdf")));
             });
 
@@ -362,7 +364,7 @@ class EmailSenderTest {
         send(
             (_, _) -> {
               calls.incrementAndGet();
-              providerCalls.setEnabled(false);
+              state.stop();
               throw new EmailNotSent(FailureReport.smtp(Stage.END_OF_DATA, 421, "Closing"));
             });
     assertThat(((Retry) result).attempt().outcomeUnknown()).isFalse();
@@ -553,8 +555,9 @@ class EmailSenderTest {
     ProviderCalls.emailRetry().customize(retry);
     var outcomes =
         new Outcomes(GivenPolicies.retries(), given.sending(), new SimpleMeterRegistry());
-    providerCalls =
+    var providerCalls =
         new ProviderCalls(
+            state,
             routes,
             mayBeSent,
             mock(),
@@ -563,7 +566,7 @@ class EmailSenderTest {
             corrected,
             RetryRegistry.of(retry.build()),
             providers);
-    providerCalls.setEnabled(true);
+    state.start();
     var preparer =
         new EmailPreparer(
             composer, drafts, downloads, providerCalls, outcomes, new LargeEmailLimits());

@@ -17,7 +17,8 @@ class SendLoopTest {
 
   private final LargeEmailLimits limits = new LargeEmailLimits();
   private final EmailProviders providers = mock();
-  private final SendLoop loop = new SendLoop(null, null, limits, null, null, null, providers, null);
+  private final SendLoop loop =
+      new SendLoop(null, null, null, limits, null, null, null, providers, null);
 
   @ParameterizedTest
   @CsvSource(

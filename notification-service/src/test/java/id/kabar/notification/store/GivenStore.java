@@ -18,6 +18,7 @@ import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedAttempt;
 import id.kabar.notification.inbox.Inbox;
 import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.inbox.MarkTiming;
 import id.kabar.notification.inbox.MayBeSentMarks;
 import id.kabar.notification.inbox.OrderingSettings;
 import id.kabar.notification.inbox.OutageHold;
@@ -191,7 +192,7 @@ public final class GivenStore implements AutoCloseable {
   }
 
   public static ClaimRequest upTo(int limit) {
-    return new ClaimRequest(Lane.SMALL, limit, LIFETIME, null, Map.of());
+    return new ClaimRequest(Lane.SMALL, limit, LIFETIME, new MarkTiming.AtHandover(), Map.of());
   }
 
   public static FailedAttempt failure(Cause cause) {

@@ -1,5 +1,8 @@
 package id.kabar.notification.sending.failure;
 
+import static id.kabar.notification.sending.failure.RetryPolicy.Cost.FREE;
+import static id.kabar.notification.sending.failure.RetryPolicy.Cost.ONE_ATTEMPT;
+
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.inbox.ClaimedEmail;
@@ -36,6 +39,43 @@ public class RetryPolicy {
 
   private static final int MAX_DOUBLINGS = 20;
 
+  /** The state of sending through the provider, after the failure has taken effect. */
+  public enum Sending {
+    ACTIVE,
+    SUSPENDED,
+    /** An operator overrides pauses. */
+    FORCED,
+    /** The same, but the provider is suspended regardless, as after a rejection of the account. */
+    FORCED_BUT_SUSPENDED;
+
+    public static Sending of(boolean active, boolean forced) {
+      if (forced) {
+        return active ? FORCED : FORCED_BUT_SUSPENDED;
+      }
+      return active ? ACTIVE : SUSPENDED;
+    }
+
+    /** During a suspension, the email is not at fault. */
+    private Cost costOfOutage() {
+      return isSuspended() ? FREE : ONE_ATTEMPT;
+    }
+
+    /** If an operator overrides pauses, free retries would never end. */
+    private Cost costOfRateLimit() {
+      return this == FORCED || this == FORCED_BUT_SUSPENDED ? ONE_ATTEMPT : FREE;
+    }
+
+    private boolean isSuspended() {
+      return this == SUSPENDED || this == FORCED_BUT_SUSPENDED;
+    }
+  }
+
+  /** Whether a retry counts toward the email's limit of attempts. */
+  enum Cost {
+    FREE,
+    ONE_ATTEMPT
+  }
+
   private final Duration backoff;
   private final int maxRetries;
   private final RepeatPolicy repeats;
@@ -53,19 +93,9 @@ public class RetryPolicy {
         && failure.retryAfter().isZero();
   }
 
-  /**
-   * Decides on a failed attempt.
-   *
-   * @param active whether sending through the provider is still active. If it is suspended, the
-   *     email is not at fault and spends no attempt.
-   * @param forced whether an operator overrides pauses, so that retries would never end
-   */
+  /** Decides on a failed attempt. */
   public Result afterFailure(
-      ClaimedEmail email,
-      SelectedProvider provider,
-      Failure failure,
-      boolean active,
-      boolean forced) {
+      ClaimedEmail email, SelectedProvider provider, Failure failure, Sending sending) {
     if (failure.mark() instanceof RefusalMark.Shared shared && !failure.affectsAll()) {
       return afterSharedRefusal(email, provider, failure, shared.age());
     }
@@ -77,6 +107,7 @@ public class RetryPolicy {
             failure.report().status(),
             failure.mayBeAccepted());
     Duration deferral = doubled(FIRST_DEFERRAL, email.failures());
+    Duration pause = sending.isSuspended() ? Duration.ZERO : backoff; // a suspension is the pause
     Result result =
         switch (failure.kind()) {
           case RECIPIENT, REJECTED, KEY_CONFLICT -> new Failed(email, attempt);
@@ -85,19 +116,20 @@ public class RetryPolicy {
           case ACCOUNT ->
               failure.isTemporaryAccountFailure()
                   ? defer(email, attempt, deferral)
-                  : retry(email, attempt, !failure.affectsAll(), backoff);
+                  : retry(email, attempt, failure.affectsAll() ? FREE : ONE_ATTEMPT, backoff);
           case QUOTA ->
               switch (failure.scope()) {
-                case ALL_EMAILS -> retry(email, attempt, false, Duration.ZERO);
+                case ALL_EMAILS -> retry(email, attempt, FREE, Duration.ZERO);
                 case SPENDS_ATTEMPTS -> defer(email, attempt, deferral);
-                case BY_FAILURE_KIND -> retry(email, attempt, false, deferral);
+                case BY_FAILURE_KIND -> retry(email, attempt, FREE, deferral);
               };
           case RATE_LIMIT ->
               failure.scope() == Scope.SPENDS_ATTEMPTS
-                  ? retry(email, attempt, true, growingBackoff(email.failures() + 1))
-                  : retry(email, attempt, forced, active ? backoff : Duration.ZERO);
-          case UNAVAILABLE -> retry(email, attempt, active, active ? backoff : Duration.ZERO);
-          case UNKNOWN, KEY_IN_FLIGHT -> afterUnknown(email, provider, attempt, active);
+                  ? retry(email, attempt, ONE_ATTEMPT, growingBackoff(email.failures() + 1))
+                  : retry(email, attempt, sending.costOfRateLimit(), pause);
+          case UNAVAILABLE -> retry(email, attempt, sending.costOfOutage(), pause);
+          case UNKNOWN, KEY_IN_FLIGHT ->
+              afterUnknown(email, provider, attempt, sending.costOfOutage());
         };
     return failure.affectsAll() ? result : notBefore(failure.retryAfter(), result);
   }
@@ -152,7 +184,7 @@ public class RetryPolicy {
             Cause.REJECTED, failure.detail(), provider.name(), failure.report().status(), false);
     return email.unknown() == null
         ? Retry.withSender(email, attempt, next)
-        : retry(email, attempt, true, backoff);
+        : retry(email, attempt, ONE_ATTEMPT, backoff);
   }
 
   /** A Retry-After that pauses no other email still applies to this one. */
@@ -175,16 +207,16 @@ public class RetryPolicy {
     var attempt =
         new FailedAttempt(Cause.UNEXPECTED, detail, provider.name(), null, mayBeSent, reason);
     return mayBeSent
-        ? afterUnknown(email, provider, attempt, true)
-        : retry(email, attempt, true, backoff);
+        ? afterUnknown(email, provider, attempt, ONE_ATTEMPT)
+        : retry(email, attempt, ONE_ATTEMPT, backoff);
   }
 
   private Result afterUnknown(
-      ClaimedEmail email, SelectedProvider provider, FailedAttempt attempt, boolean spendsAttempt) {
+      ClaimedEmail email, SelectedProvider provider, FailedAttempt attempt, Cost cost) {
     return switch (repeats.afterUnknownOutcome(email, provider)) {
       case UNDER_KEY ->
-          retry(email, attempt, spendsAttempt, growingBackoff(RepeatPolicy.unknownAttempts(email)));
-      case ONCE_WITHOUT_KEY -> retry(email, attempt, false, repeats.delayWithoutKey());
+          retry(email, attempt, cost, growingBackoff(RepeatPolicy.unknownAttempts(email)));
+      case ONCE_WITHOUT_KEY -> retry(email, attempt, FREE, repeats.delayWithoutKey());
       case NEVER -> {
         String detail = attempt.detail() + "; it may have been accepted";
         yield new Failed(
@@ -196,15 +228,14 @@ public class RetryPolicy {
   }
 
   private Result defer(ClaimedEmail email, FailedAttempt attempt, Duration delay) {
-    Result result = retry(email, attempt, true, delay);
+    Result result = retry(email, attempt, ONE_ATTEMPT, delay);
     return result instanceof Retry retry
         ? new Retry(email, attempt, retry.failures(), delay, null, /* ownDeferral= */ true)
         : result;
   }
 
-  private Result retry(
-      ClaimedEmail email, FailedAttempt attempt, boolean spendsAttempt, Duration delay) {
-    if (!spendsAttempt) {
+  private Result retry(ClaimedEmail email, FailedAttempt attempt, Cost cost, Duration delay) {
+    if (cost == FREE) {
       return new Retry(email, attempt, email.failures(), delay);
     }
     return email.failures() >= maxRetries

@@ -4,6 +4,7 @@ import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
+import id.kabar.notification.inbox.MarkTiming;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.settings.NotificationSettings;
@@ -98,14 +99,11 @@ public class Routes {
     return sending.isHoldExpired() && (fallback == null || !fallback.state().isActive());
   }
 
-  /**
-   * The provider for which a claim itself records "may be sent", saving one statement per email.
-   * That is harmless only if every email can be repeated under its idempotency key.
-   */
-  public @Nullable String providerMarkedAtClaim() {
+  /** With a fallback, the claim cannot know which provider will get the email. */
+  public MarkTiming markTiming() {
     return fallback == null && primary.provider().supportsIdempotencyKeys()
-        ? primary.provider().identity()
-        : null;
+        ? new MarkTiming.AtClaim(primary.provider().identity())
+        : new MarkTiming.AtHandover();
   }
 
   /** An email that a provider may have accepted stays with that provider. */

@@ -198,7 +198,11 @@ record SendingStateMachine(
         Duration.between(now, latest(ifRunning(throttledUntil), ifRunning(quotaEnd))));
   }
 
-  /** The view {@code provider_permission} applies this to claims. */
+  /**
+   * The view {@code provider_permission} applies this to claims, with one intended difference: it
+   * permits every claim while sending is forced. An account's pause then only limits the rate of
+   * failing calls, so it is enough that each instance stops claiming when it next reads the state.
+   */
   private SendingMode mode() {
     if (manual.control() == ManualControl.FORCED) {
       boolean backsOff = suspension != null && isRunning(suspension.accountPauseEnd());

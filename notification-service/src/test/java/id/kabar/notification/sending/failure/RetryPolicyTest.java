@@ -17,6 +17,7 @@ import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.sending.GivenEmails;
+import id.kabar.notification.sending.failure.RetryPolicy.Sending;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.store.Cause;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
@@ -57,12 +58,37 @@ class RetryPolicyTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # kind,      active, forced, attempts spent, whether it pauses
+          UNAVAILABLE, true,   false,  1, true
+          UNAVAILABLE, true,   true,   1, true
+          UNAVAILABLE, false,  false,  0, false
+          UNAVAILABLE, false,  true,   0, false
+          RATE_LIMIT,  true,   false,  0, true
+          RATE_LIMIT,  true,   true,   1, true
+          RATE_LIMIT,  false,  false,  0, false
+          RATE_LIMIT,  false,  true,   1, false
+          """)
+  void costOfARetryDependsOnTheStateOfSending(
+      FailureKind kind, boolean active, boolean forced, int spent, boolean pauses) {
+    var failure = failure(FailureReport.http(503, null, ""), kind, Scope.ALL_EMAILS);
+
+    var retry =
+        (Retry) policy.afterFailure(claimed(0, null), SMTP, failure, Sending.of(active, forced));
+
+    assertThat(retry.failures()).isEqualTo(spent);
+    assertThat(retry.delay().isPositive()).isEqualTo(pauses);
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"QUOTA", "RATE_LIMIT"})
   void deadLettersAnEmailThatKeepsGettingALimitAlone(FailureKind kind) {
     var failure = failure(FailureReport.http(429, null, ""), kind, Scope.SPENDS_ATTEMPTS);
-    assertThat(policy.afterFailure(claimed(0, null), SMTP, failure, true, false))
+    assertThat(policy.afterFailure(claimed(0, null), SMTP, failure, Sending.ACTIVE))
         .isInstanceOfSatisfying(Retry.class, retry -> assertThat(retry.failures()).isOne());
-    assertThat(policy.afterFailure(claimed(4, null), SMTP, failure, true, false))
+    assertThat(policy.afterFailure(claimed(4, null), SMTP, failure, Sending.ACTIVE))
         .isInstanceOf(Failed.class);
   }
 
@@ -81,10 +107,11 @@ class RetryPolicyTest {
       String email, Stage stage, int code, String text) {
     Failure failure = judged(email, FailureReport.smtp(stage, code, text));
 
-    assertThat(((Retry) policy.afterFailure(claimed(0, null), SMTP, failure, true, false)).delay())
+    assertThat(
+            ((Retry) policy.afterFailure(claimed(0, null), SMTP, failure, Sending.ACTIVE)).delay())
         .hasMinutes(1);
     assertThat(
-            ((Failed) policy.afterFailure(claimed(4, null), SMTP, failure, true, false))
+            ((Failed) policy.afterFailure(claimed(4, null), SMTP, failure, Sending.ACTIVE))
                 .attempt()
                 .cause())
         .as("the cause that is replayed automatically")
@@ -98,7 +125,7 @@ class RetryPolicyTest {
             FailureReport.smtp(Stage.RECIPIENT, 553, "5.1.8 Sender address rejected"),
             FailureReport.http(403, null, "The from address is not verified"))) {
       Result last =
-          policy.afterFailure(claimed(4, null), SMTP, judged("brand", report), true, false);
+          policy.afterFailure(claimed(4, null), SMTP, judged("brand", report), Sending.ACTIVE);
 
       assertThat(((Failed) last).attempt().cause()).isEqualTo(Cause.CREDENTIALS_REFUSED);
     }
@@ -129,8 +156,8 @@ class RetryPolicyTest {
             Scope.BY_FAILURE_KIND,
             new RefusalMark.Repeated(sharedFor));
 
-    Retry secret = (Retry) policy.afterFailure(GivenEmails.secret(), SMTP, failure, true, false);
-    Retry other = (Retry) policy.afterFailure(claimed(0, null), SMTP, failure, true, false);
+    Retry secret = (Retry) policy.afterFailure(GivenEmails.secret(), SMTP, failure, Sending.ACTIVE);
+    Retry other = (Retry) policy.afterFailure(claimed(0, null), SMTP, failure, Sending.ACTIVE);
 
     assertThat(secret.delay()).isBetween(Duration.ofMinutes(min), Duration.ofMinutes(max));
     assertThat(other.delay()).isGreaterThanOrEqualTo(Duration.ofMinutes(15));
@@ -157,8 +184,7 @@ class RetryPolicyTest {
             kind,
             suspended ? Scope.ALL_EMAILS : Scope.BY_FAILURE_KIND,
             new RefusalMark.Repeated(sharedFor)),
-        !suspended,
-        false);
+        suspended ? Sending.SUSPENDED : Sending.ACTIVE);
   }
 
   private static Failure judged(String email, FailureReport report) {
@@ -180,7 +206,8 @@ class RetryPolicyTest {
   void retryAfterOfOneEmailDelaysThatEmail() {
     FailureReport report = FailureReport.http(429, null, "").withRetryAfter(Duration.ofDays(1));
     var failure = failure(report, FailureKind.RATE_LIMIT, Scope.BY_FAILURE_KIND);
-    assertThat(((Retry) policy.afterFailure(claimed(0, null), HTTP, failure, true, false)).delay())
+    assertThat(
+            ((Retry) policy.afterFailure(claimed(0, null), HTTP, failure, Sending.ACTIVE)).delay())
         .hasMinutes(5);
   }
 
@@ -203,6 +230,6 @@ class RetryPolicyTest {
   private Result after(FailureKind kind, ClaimedEmail email, SelectedProvider provider) {
     var failure =
         failure(FailureReport.noResponse(Stage.END_OF_DATA, "failed"), kind, Scope.ALL_EMAILS);
-    return policy.afterFailure(email, provider, failure, false, false);
+    return policy.afterFailure(email, provider, failure, Sending.SUSPENDED);
   }
 }

@@ -15,6 +15,7 @@ import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Failed;
 import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.Lane;
+import id.kabar.notification.inbox.MarkTiming;
 import id.kabar.notification.inbox.ProbeLease;
 import id.kabar.notification.inbox.RefusalMark;
 import id.kabar.notification.inbox.Result;
@@ -27,6 +28,7 @@ import id.kabar.notification.sending.failure.Call;
 import id.kabar.notification.sending.failure.Diagnosis;
 import id.kabar.notification.sending.failure.Failure;
 import id.kabar.notification.sending.failure.GivenPolicies;
+import id.kabar.notification.sending.failure.RetryPolicy;
 import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
@@ -169,7 +171,9 @@ class DeferredProbesIT {
     store.run(unsendable);
     store.run("update provider set shut_until = now(), outage_since = now()");
     // A lease of the usual hour would count as a clock that was set back.
-    var withLease = new ClaimRequest(Lane.SMALL, 1, Duration.ofMinutes(5), null, Map.of());
+    var withLease =
+        new ClaimRequest(
+            Lane.SMALL, 1, Duration.ofMinutes(5), new MarkTiming.AtHandover(), Map.of());
 
     assertThat(store.claims.claimProbe(withLease)).isEmpty();
 
@@ -298,7 +302,9 @@ class DeferredProbesIT {
     Failure failure = sending.onFailure(call, diagnosis, mark);
     SelectedProvider provider = store.component(EmailProviders.class).primary();
     Result result =
-        GivenPolicies.retries().afterFailure(email, provider, failure, sending.isActive(), false);
+        GivenPolicies.retries()
+            .afterFailure(
+                email, provider, failure, RetryPolicy.Sending.of(sending.isActive(), false));
     if (result instanceof Retry retry) {
       store.results.retryLater(List.of(retry));
     } else {

@@ -86,14 +86,38 @@ class ProviderTableIT {
                 "update provider set manual = ?, shut_until = now() + ?::int * interval '1 s', throttled_until = now() + ?::int * interval '1 s'")
             .params(manual.name(), probe, throttle)
             .update();
-        String permitted =
-            "select case when active then 'ACTIVE' when probe then 'PROBING' else 'SUSPENDED' end from provider_permission";
 
         assertThat(table.read().status().mode())
             .as("next probe in %s s, throttled for %s s", probe, throttle)
-            .hasToString(jdbc.sql(permitted).query(String.class).single());
+            .hasToString(permittedMode());
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FORCED,    60, SUSPENDED, ACTIVE",
+    "FORCED,    -1, ACTIVE,    ACTIVE",
+    "AUTOMATIC, 60, SUSPENDED, SUSPENDED",
+    "AUTOMATIC, -1, PROBING,   PROBING",
+    "PAUSED,    60, SUSPENDED, SUSPENDED"
+  })
+  void onlyTheInstancesApplyAnAccountsPauseWhileSendingIsForced(
+      ManualControl manual, int pauseSeconds, SendingMode mode, String permitted) {
+    Failure rejected =
+        failure(FailureReport.http(401, null, ""), FailureKind.ACCOUNT, Scope.ALL_EMAILS);
+    table.command(manual, "ani", "test");
+    table.update(state -> state.afterFailure(ORDINARY, rejected, Duration.ofSeconds(pauseSeconds)));
+
+    assertThat(table.read().status().mode()).isEqualTo(mode);
+    assertThat(permittedMode()).isEqualTo(permitted);
+  }
+
+  private String permittedMode() {
+    return jdbc.sql(
+            "select case when active then 'ACTIVE' when probe then 'PROBING' else 'SUSPENDED' end from provider_permission")
+        .query(String.class)
+        .single();
   }
 
   @ParameterizedTest

@@ -64,10 +64,10 @@ public final class GivenSending {
   /** The result may stay queued until the next handover or {@link #writeResults}. */
   public void send(ClaimedEmail email) {
     service.getBean(SendingState.class).refresh();
-    ProviderCalls calls = service.getBean(ProviderCalls.class);
+    RunState state = service.getBean(RunState.class);
     Route route = service.getBean(Routes.class).choose(email);
     Result result;
-    calls.setEnabled(true); // only for this step, because the loop must stay stopped
+    state.start(); // only for this step, because the loop must stay stopped
     try {
       EmailSender sender = service.getBean(EmailSender.class);
       Draft draft = drafts.remove(email);
@@ -77,7 +77,7 @@ public final class GivenSending {
               : new Draft(draft.event(), draft.content(), draft.warnings(), System.nanoTime());
       result = sender.send(email, route, unaged);
     } finally {
-      calls.setEnabled(false);
+      state.stop();
     }
     service.getBean(Dispatcher.class).record(result, route);
   }
