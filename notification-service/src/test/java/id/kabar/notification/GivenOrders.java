@@ -17,7 +17,7 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import id.kabar.notification.event.EventTypes;
-import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.orderservice.attachment.GivenFiles;
 import java.io.Closeable;
 import java.time.Instant;
@@ -324,8 +324,8 @@ public final class GivenOrders {
 
   /** Shows a paid order as order-service does after its customer was erased. */
   public void showsErasure(UUID order) {
-    answers(order + "", orderJson(order, OrderService.ERASED, PAID_AT));
-    hasCustomer(order, OrderService.ERASED);
+    answers(order + "", orderJson(order, Recipient.ERASED, PAID_AT));
+    hasCustomer(order, Recipient.ERASED);
   }
 
   /** Shows a paid order as order-service does after its data has expired. */
@@ -414,7 +414,7 @@ public final class GivenOrders {
         .put("expiresAt", "2999-01-01T00:00:00Z")
         .remove("details");
     requested(email);
-    email.event.put("customerEmail", OrderService.WITHHELD);
+    email.event.put("customerEmail", Recipient.WITHHELD);
   }
 
   private void serve(String path, Object body) {

@@ -2,11 +2,8 @@ package id.kabar.notification.event;
 
 import java.util.regex.Pattern;
 
-/** The syntax check for recipient addresses, and the placeholder for an expired one. */
+/** The syntax check for recipient addresses. */
 public final class Addresses {
-
-  /** Replaces an address whose retention has ended. Unlike an erasure, that cancels no email. */
-  public static final String EXPIRED = "expired@kabar.invalid";
 
   private static final int MAX_LENGTH = 254;
 

@@ -1,7 +1,7 @@
 package id.kabar.notification.inbox;
 
 import id.kabar.notification.event.EventTypes;
-import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.addresses.StoredAddress;
@@ -83,7 +83,7 @@ public class WaitingEmails {
     parameters.put("since", since == null ? null : since.atOffset(ZoneOffset.UTC));
     parameters.put("until", until == null ? null : until.atOffset(ZoneOffset.UTC));
     parameters.put("to", to == null ? null : to.exactPattern());
-    parameters.put("withheld", OrderService.WITHHELD);
+    parameters.put("withheld", Recipient.WITHHELD);
     parameters.put("limit", limit);
     return statements
         .query(

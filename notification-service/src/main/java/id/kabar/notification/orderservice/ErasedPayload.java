@@ -3,6 +3,7 @@ package id.kabar.notification.orderservice;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.StoredEvent;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,6 +20,6 @@ public final class ErasedPayload {
       return "erased".getBytes(UTF_8);
     }
     return JsonMapper.shared()
-        .writeValueAsBytes(event.withoutPersonalData().put("customerEmail", OrderService.ERASED));
+        .writeValueAsBytes(event.withoutPersonalData().put("customerEmail", Recipient.ERASED));
   }
 }

@@ -1,6 +1,7 @@
 package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.Visibility;
 import java.time.Instant;
@@ -77,7 +78,7 @@ public record OrderEvent(
 
   /** False once the personal data of its recipient was erased or has expired. */
   public boolean hasPersonalData() {
-    return dataExpiredAt() == null && !recipient().equals(OrderService.ERASED);
+    return dataExpiredAt() == null && !Recipient.isErased(recipient());
   }
 
   public int attachmentCount() {

@@ -3,8 +3,8 @@ package id.kabar.notification.orderservice;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.ParsedEvent;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.InputRejected.Reason;
 import java.time.Duration;
@@ -25,12 +25,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Component
 public class OrderService {
-
-  /** Replaces the address of an erased customer, who gets no email. */
-  public static final String ERASED = "erased@kabar.invalid";
-
-  /** Replaces the address in an event whose personal fields must be fetched. */
-  public static final String WITHHELD = "ask-order-service@kabar.invalid";
 
   /** Short, because a request is made while an email is claimed. */
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
@@ -91,8 +85,10 @@ public class OrderService {
 
   /** Whether these personal fields have been neither erased nor removed by an expiry. */
   static boolean hasRecipient(ObjectNode fields) {
-    String address = fields.path("customerEmail").asString("");
-    return !address.equals(ERASED) && !address.equals(Addresses.EXPIRED);
+    return switch (Recipient.of(fields.path("customerEmail").asString(""))) {
+      case Recipient.Present _, Recipient.Withheld _ -> true;
+      case Recipient.Erased _, Recipient.Expired _ -> false;
+    };
   }
 
   /** Explains HTTP 404 for a part of an email, which is permanent only if the email is lost. */

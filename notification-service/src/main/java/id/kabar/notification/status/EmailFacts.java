@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNullElse;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.Content;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
-import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.bounces.MailboxAction;
 import id.kabar.notification.store.Cause;
@@ -221,7 +221,7 @@ public record EmailFacts(
 
   public boolean isErased() {
     return progress.state() == EmailState.ERASED
-        || (event != null && event.recipient().equals(OrderService.ERASED));
+        || (event != null && Recipient.isErased(event.recipient()));
   }
 
   /**

@@ -3,8 +3,8 @@ package id.kabar.notification.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.orderservice.OrderEvent;
-import id.kabar.notification.orderservice.OrderService;
 import id.kabar.support.addresses.Reasons;
 import java.time.Instant;
 import java.util.Objects;
@@ -82,7 +82,7 @@ public record StoredEmail(
    * The masked recipient of a resend; null once that was erased or its event's data has expired.
    */
   public @Nullable String shownRecipient(@Nullable OrderEvent event) {
-    return OrderService.ERASED.equals(recipient) || (event != null && !event.hasPersonalData())
+    return Recipient.isErased(recipient) || (event != null && !event.hasPersonalData())
         ? null
         : recipient;
   }

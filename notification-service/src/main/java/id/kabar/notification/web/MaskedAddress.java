@@ -1,6 +1,6 @@
 package id.kabar.notification.web;
 
-import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.Recipient;
 
 /** An address as operators see it unless they ask for the whole, which is noted. */
 public final class MaskedAddress {
@@ -9,7 +9,7 @@ public final class MaskedAddress {
 
   /** {@code budi@example.com} becomes {@code b***@example.com}. */
   public static String of(String address) {
-    if (address.equals(Addresses.EXPIRED)) {
+    if (Recipient.of(address) instanceof Recipient.Expired) {
       return "(address expired)";
     }
     int at = address.lastIndexOf('@');

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
+import id.kabar.notification.event.Recipient;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -184,7 +185,7 @@ class AddressCorrectionIT extends RunningService {
   void resendThatAnErasureOvertakesIsRejected() {
     UUID order = paidOrder(event);
     awaitSent(event);
-    ORDERS.changesAfterListing(order, OrderService.ERASED);
+    ORDERS.changesAfterListing(order, Recipient.ERASED);
 
     assertThat(
             List.of("{\"reason\":\"lost\"}", "{\"reason\":\"lost\",\"to\":\"books@example.com\"}"))

@@ -7,6 +7,7 @@ import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.inbox.NewEmails;
 import java.time.Instant;
 import java.util.List;
@@ -39,19 +40,19 @@ class LostOrderIT extends RunningService {
   void waitingEmailGetsItsAddressFromTheOrderThatWasReportedAgain() {
     storeAgain();
 
-    publish(lost, OrderService.WITHHELD);
+    publish(lost, Recipient.WITHHELD);
 
     assertMailedOnceTo(OrderPaidRecords.ADDRESS);
   }
 
   @Test
   void deadLetterIsSentWhenItsPaymentIsReportedAgain() {
-    publish(lost, OrderService.WITHHELD);
+    publish(lost, Recipient.WITHHELD);
     awaitDeadLetter(event, "OPEN UNEXPECTED");
     assertThat(get("/dead-letters/" + idOf(event)).toString()).contains("report it again");
 
     storeAgain();
-    publish(reportedAgain, OrderService.WITHHELD);
+    publish(reportedAgain, Recipient.WITHHELD);
 
     awaitDeadLetter(event, "RESOLVED UNEXPECTED");
     assertMailedOnceTo(OrderPaidRecords.ADDRESS);
@@ -93,7 +94,7 @@ class LostOrderIT extends RunningService {
         .map(email -> new String(email.envelope().data(), UTF_8))
         .singleElement()
         .asString()
-        .contains(OrderService.ERASED);
+        .contains(Recipient.ERASED);
     assertThat(corrected.isErased(reportedAgain, null, null)).isTrue();
   }
 
@@ -105,7 +106,7 @@ class LostOrderIT extends RunningService {
     awaitSent(earlier);
     storeAgain();
 
-    publish(reportedAgain, OrderService.WITHHELD);
+    publish(reportedAgain, Recipient.WITHHELD);
 
     awaitDeadLetter(event, "OPEN OUTCOME_UNKNOWN");
     assertThat(get("/orders/" + reportedAgain).toString()).contains("The shop sent its data again");
@@ -125,7 +126,7 @@ class LostOrderIT extends RunningService {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {OrderPaidRecords.ADDRESS, OrderService.WITHHELD})
+  @ValueSource(strings = {OrderPaidRecords.ADDRESS, Recipient.WITHHELD})
   void lostCorrectionWithholdsTheEmailUntilTheAddressIsConfirmed(String inEvent) {
     Instant at = Instant.now();
     listAddress("siti@right.example", at);

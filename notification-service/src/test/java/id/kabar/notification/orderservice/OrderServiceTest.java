@@ -20,6 +20,7 @@ import id.kabar.notification.content.compose.GivenContent;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.ParsedEvent;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.provider.Email;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class OrderServiceTest {
 
   @Test
   void fetchesThePersonalFields() throws IOException {
-    Email email = composer("good").compose(event("receipt", OrderService.WITHHELD)).orElseThrow();
+    Email email = composer("good").compose(event("receipt", Recipient.WITHHELD)).orElseThrow();
 
     assertThat(email.to()).isEqualTo("ani@example.com");
     assertThat(email.text()).contains("Dear Ani", "Sarong");
@@ -78,7 +79,7 @@ class OrderServiceTest {
 
   @Test
   void copyAndResendFetchTheFieldsOfTheOriginalEvent() throws IOException {
-    Envelope refund = event("refund", OrderService.WITHHELD);
+    Envelope refund = event("refund", Recipient.WITHHELD);
     EmailComposer composer = composer("good");
 
     Email copy = composer.compose(CONTENT.kinds.shopCopies(refund).getFirst()).orElseThrow();
@@ -97,7 +98,7 @@ class OrderServiceTest {
     EmailComposer composer = composer("good");
 
     assertThat(composer.compose(event("receipt", "budi@example.com"))).isPresent();
-    assertThat(composer.compose(event("receipt", OrderService.ERASED))).isEmpty();
+    assertThat(composer.compose(event("receipt", Recipient.ERASED))).isEmpty();
     orderService.verify(0, anyRequestedFor(anyUrl()));
   }
 
@@ -111,7 +112,7 @@ class OrderServiceTest {
 
   @Test
   void failsWithTheCauseIfTheFieldsAreUnavailable() {
-    Envelope event = event("receipt", OrderService.WITHHELD);
+    Envelope event = event("receipt", Recipient.WITHHELD);
 
     assertThatThrownBy(() -> composer("bad").compose(event))
         .isInstanceOf(OrderLookupFailed.class)
@@ -127,7 +128,7 @@ class OrderServiceTest {
 
   @Test
   void misplacedApiKeyIsReportedWithoutQuotingIt() {
-    Envelope event = event("receipt", OrderService.WITHHELD);
+    Envelope event = event("receipt", Recipient.WITHHELD);
     var keyAsPath =
         Map.of("orders.url", orderService.baseUrl(), "orders.token-file", "kabar_secret");
 
@@ -160,7 +161,7 @@ class OrderServiceTest {
     String fields = "{\"data\":{\"total\":15000000.00}}";
     orderService.stubFor(get(anyUrl()).willReturn(okJson(fields)));
 
-    assertThat(orders().personalFields(withEventId(event("receipt", OrderService.WITHHELD))))
+    assertThat(orders().personalFields(withEventId(event("receipt", Recipient.WITHHELD))))
         .hasToString(fields);
   }
 

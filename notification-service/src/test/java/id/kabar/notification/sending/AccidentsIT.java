@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.RunningService;
-import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.event.Recipient;
 import id.kabar.serviceclient.ServiceClient;
 import java.io.IOException;
 import java.util.List;
@@ -66,7 +66,7 @@ class AccidentsIT extends RunningService {
             .map(to -> queued(to, "a.ni+1@bücher.example"))
             .toList();
     List<UUID> notCompared =
-        List.of(queued(OrderService.WITHHELD, "Tea"), queued("budi@example.com", "\0"));
+        List.of(queued(Recipient.WITHHELD, "Tea"), queued("budi@example.com", "\0"));
     String filter = "'kind': 'low-stock', 'reason': 'loop of a.ni+1@bücher.example', 'to': '%s'";
 
     for (String invalid : List.of("", " ", "a.ni", "@bücher.example", "a@b.example,c@d.example")) {

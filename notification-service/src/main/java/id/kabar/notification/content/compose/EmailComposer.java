@@ -5,12 +5,12 @@ import id.kabar.notification.content.EventData;
 import id.kabar.notification.content.brands.Templates;
 import id.kabar.notification.content.kinds.EmailKinds;
 import id.kabar.notification.content.templates.DerivedBodies;
-import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.ParsedEvent;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
@@ -131,38 +131,56 @@ public class EmailComposer {
     return compose(event, form, mayBeLarge, /* toSend= */ true);
   }
 
+  /** Checks three sources for an erasure, because any of them can be the only one to show it. */
   private Optional<Outgoing> compose(
       ParsedEvent event, SenderForm form, boolean mayBeLarge, boolean toSend) {
+    // 1. The list, which also applies to an event that is invalid.
     Envelope envelope = event.envelope();
     Listing listing = corrected.lookUpCurrent(Listing.idsOf(event).stream());
     if (listing.isErased(envelope.orderId(), envelope.eventId())) {
       return Optional.empty();
     }
+
+    // 2. The event: its own address, and the ids under which its request or original is listed.
     ObjectNode json = event.editableJson();
     var data = new EventData(json);
     EmailKind kind = kinds.of(envelope.type(), data);
+    Recipient stored = Recipient.of(data.address("customerEmail"));
     boolean requested = EventTypes.isRequested(envelope.type());
-    if (isErased(data)
+    if (stored instanceof Recipient.Erased
         || listing.isErased(requested ? data.id("emailId") : null, event.original())) {
       return Optional.empty();
     }
     rejectDisclosure(event);
-    rejectExpiredCustomer(data); // a later correction restores the address, but no other field
-
-    json.setAll(currentPersonalFields(event, data, listing, toSend));
-    if (isErased(data)) {
-      return Optional.empty();
+    if (stored instanceof Recipient.Expired) {
+      throw customerExpired(); // a later correction restores the address, but no other field
     }
-    rejectExpiredCustomer(data);
+
+    // 3. The fields fetched from order-service, which can be ahead of the list.
+    json.setAll(currentPersonalFields(event, stored, listing, toSend));
+    return switch (Recipient.of(data.address("customerEmail"))) {
+      case Recipient.Erased _ -> Optional.empty();
+      case Recipient.Expired _ -> throw customerExpired();
+      case Recipient.Present _, Recipient.Withheld _ -> build(event, kind, json, form, mayBeLarge);
+    };
+  }
+
+  /** The JSON is that of the event, with its current personal fields. */
+  private Optional<Outgoing> build(
+      ParsedEvent event, EmailKind kind, ObjectNode json, SenderForm form, boolean mayBeLarge) {
+    Envelope envelope = event.envelope();
     Content content = new StoredEvent(json).content(); // those fields may report its expiry
-    if (requested && content.expired() && event.visibility() != Visibility.SECRET) {
+    if (EventTypes.isRequested(envelope.type())
+        && content.expired()
+        && event.visibility() != Visibility.SECRET) {
       throw new UnreadableRecord(
           "the data of this email has expired; request the email again with a new key");
     }
 
     Optional<Outgoing> email =
         switch (content) {
-          case Content.Template _ -> Optional.of(renderer.render(kind, data, mayBeLarge));
+          case Content.Template _ ->
+              Optional.of(renderer.render(kind, new EventData(json), mayBeLarge));
           case Content.Message message -> messages.compose(json, message, event.original(), form);
         };
     return email.map(
@@ -193,11 +211,9 @@ public class EmailComposer {
     }
   }
 
-  private static void rejectExpiredCustomer(EventData event) {
-    if (event.address("customerEmail").equals(Addresses.EXPIRED)) {
-      throw new UnreadableRecord(
-          "the customer's data has expired (orders.personal-data.retention), and no correction restores it; discard this email, and request a new one if it is still needed");
-    }
+  private static UnreadableRecord customerExpired() {
+    return new UnreadableRecord(
+        "the customer's data has expired (orders.personal-data.retention), and no correction restores it; discard this email, and request a new one if it is still needed");
   }
 
   /**
@@ -208,13 +224,9 @@ public class EmailComposer {
     return email.withConfidential(true).withHeader("X-Entity-Ref-ID", eventId.toString());
   }
 
-  private static boolean isErased(EventData event) {
-    return event.address("customerEmail").equals(OrderService.ERASED);
-  }
-
   /** The fields that the event omits, or that have changed since. Usually there is none. */
   private ObjectNode currentPersonalFields(
-      ParsedEvent event, EventData data, Listing listing, boolean toSend) {
+      ParsedEvent event, Recipient stored, Listing listing, boolean toSend) {
     if (event.visibility() == Visibility.SECRET) {
       return event.content() instanceof Content.Message
           ? orders.personalFields(event)
@@ -222,7 +234,7 @@ public class EmailComposer {
     }
     UUID orderId = event.envelope().orderId();
     String order = event.order();
-    boolean aboutCustomer = !data.has(DerivedEvents.OTHER_RECIPIENT);
+    boolean aboutCustomer = !event.fields().json().hasNonNull(DerivedEvents.OTHER_RECIPIENT);
     // The key also covers a failed correction, and an order that was lost and reported again.
     boolean check =
         toSend
@@ -231,7 +243,7 @@ public class EmailComposer {
             && listing.isListed(Listing.keyOf(order));
     Supplier<ObjectNode> request = () -> orders.personalFields(event);
     Supplier<ObjectNode> fields = check ? () -> corrected.withoutDoubt(order, request) : request;
-    if (data.address("customerEmail").equals(OrderService.WITHHELD)) {
+    if (stored instanceof Recipient.Withheld) {
       return fields.get();
     }
     ObjectNode changed = JsonMapper.shared().createObjectNode();

@@ -9,9 +9,9 @@ import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.KnownKinds;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.event.UnreadableRecord;
-import id.kabar.notification.orderservice.OrderService;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +73,7 @@ public class EmailKinds implements KnownKinds {
     }
     EmailKind kind = ofType(type);
     var event = new EventData(EventJson.parse(value));
-    boolean erased = event.address("customerEmail").equals(OrderService.ERASED);
+    boolean erased = Recipient.isErased(event.address("customerEmail"));
     event.total();
     try {
       if (!erased) { // erasure removes the fields of custom kinds

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static tools.jackson.databind.DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS;
 
 import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.StoredEvent;
-import id.kabar.notification.orderservice.OrderService;
 import id.kabar.support.addresses.StoredAddress;
 import java.util.Set;
 import java.util.UUID;
@@ -58,7 +58,7 @@ record ErasedCustomer(StoredAddress address, Set<UUID> orders, Set<UUID> kept) {
     String text = new String(payload, UTF_8);
     if (hasAddress(StoredEvent.of(payload).text("customerEmail"))) {
       JsonNode event = JsonMapper.shared().reader(USE_BIG_DECIMAL_FOR_FLOATS).readTree(payload);
-      text = ((ObjectNode) event).put("customerEmail", OrderService.WITHHELD).toString();
+      text = ((ObjectNode) event).put("customerEmail", Recipient.WITHHELD).toString();
     }
     return address.eraseFromNames(text).replaceAll(address.pattern(), "erased").getBytes(UTF_8);
   }

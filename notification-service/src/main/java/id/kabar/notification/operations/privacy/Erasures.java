@@ -1,5 +1,6 @@
 package id.kabar.notification.operations.privacy;
 
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.orderservice.CorrectedOrderTasks;
 import id.kabar.notification.orderservice.CorrectedOrderTasks.FormerAddress;
@@ -195,7 +196,13 @@ class Erasures {
   private void blankReasons(List<UUID> ordersAndEvents, Long... deadLetters) {
     statements.update(
         BLANK_REASONS,
-        Map.of("erased", ordersAndEvents.toArray(UUID[]::new), "deadLetters", deadLetters));
+        Map.of(
+            "erased",
+            ordersAndEvents.toArray(UUID[]::new),
+            "deadLetters",
+            deadLetters,
+            "placeholder",
+            Recipient.ERASED));
   }
 
   private void erasePayload(Stored<?> row, Consumer<byte[]> replace) {

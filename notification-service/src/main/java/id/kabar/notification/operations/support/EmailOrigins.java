@@ -1,8 +1,8 @@
 package id.kabar.notification.operations.support;
 
 import id.kabar.notification.content.kinds.EmailKinds;
-import id.kabar.notification.event.Addresses;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.orderservice.AttachmentSummary;
 import id.kabar.notification.orderservice.OrderDirectory;
 import id.kabar.notification.orderservice.OrderEvent;
@@ -71,6 +71,8 @@ record EmailOrigins(
   }
 
   String shown(String address) {
-    return full && !address.equals(Addresses.EXPIRED) ? address : MaskedAddress.of(address);
+    return full && !(Recipient.of(address) instanceof Recipient.Expired)
+        ? address
+        : MaskedAddress.of(address);
   }
 }

@@ -8,6 +8,7 @@ import id.kabar.notification.content.compose.EmailComposer;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventJson;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.event.Visibility;
 import id.kabar.notification.orderservice.AttachmentSummary;
@@ -100,7 +101,7 @@ class Previews {
     if (event.dataExpiredAt() != null) {
       return Obstacle.CUSTOMER_DATA_EXPIRED;
     }
-    if (event.recipient().equals(OrderService.ERASED)) {
+    if (Recipient.isErased(event.recipient())) {
       return Obstacle.ERASED;
     }
     return event.isDataExpired() ? Obstacle.DATA_EXPIRED : null;

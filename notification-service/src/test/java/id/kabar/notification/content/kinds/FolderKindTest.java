@@ -16,6 +16,7 @@ import id.kabar.notification.event.Envelope;
 import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.ParsedEvent;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.UnreadableRecord;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.provider.Attachment;
@@ -498,7 +499,7 @@ class FolderKindTest {
     FileSystemUtils.copyRecursively(Path.of("../examples/templates"), folder);
     GivenContent content = loadWithReceipt();
     Envelope complete = request(content, "low-stock", data(""));
-    var event = EventJson.parse(complete.data()).put("customerEmail", OrderService.WITHHELD);
+    var event = EventJson.parse(complete.data()).put("customerEmail", Recipient.WITHHELD);
     var withheld =
         new Envelope(
             complete.eventId(),

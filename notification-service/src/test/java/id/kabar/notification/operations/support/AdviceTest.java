@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.orderservice.OrderActivity;
 import id.kabar.notification.orderservice.OrderEvent;
-import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.status.Delay;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.EmailState;
@@ -201,7 +201,7 @@ class AdviceTest {
             .createObjectNode()
             .put(
                 "customerEmail",
-                circumstance.equals("erased") ? OrderService.ERASED : "ani@example.com")
+                circumstance.equals("erased") ? Recipient.ERASED : "ani@example.com")
             .put("dataExpired", circumstance.equals("expired"));
     if (circumstance.equals("old customer")) {
       data.put("customerEmail", "expired@kabar.invalid")

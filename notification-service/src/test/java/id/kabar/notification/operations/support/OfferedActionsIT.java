@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.RunningService;
 import id.kabar.notification.event.EventTypes;
-import id.kabar.notification.orderservice.OrderService;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.status.StateRow;
 import id.kabar.serviceclient.ServiceClient.Response;
 import java.io.IOException;
@@ -108,7 +108,7 @@ class OfferedActionsIT extends RunningService {
       case "message without its brand" -> request.event.put("brand", "misspelt");
       case "expired message" -> request.event.put("messageBytes", 0);
       case "secret message" -> request.event.put("secret", true);
-      case "erased" -> request.event.put("customerEmail", OrderService.ERASED);
+      case "erased" -> request.event.put("customerEmail", Recipient.ERASED);
       case "address in doubt" -> {
         ORDERS.hasAddress(order, ADDRESS, null, true);
         ORDERS.lists("failedCorrections", "\"INV/" + order + "\"");

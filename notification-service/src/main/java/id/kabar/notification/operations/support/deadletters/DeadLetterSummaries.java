@@ -7,6 +7,7 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.DerivedEvents;
 import id.kabar.notification.event.EventTypes;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.event.StoredEvent;
 import id.kabar.notification.operations.support.list.EmailRows;
 import id.kabar.notification.orderservice.Order;
@@ -173,7 +174,9 @@ public class DeadLetterSummaries {
         event.isStandalone(),
         event.text("orderNumber"),
         false,
-        address == null || address.equals(OrderService.WITHHELD) ? null : MaskedAddress.of(address),
+        address == null || Recipient.of(address) instanceof Recipient.Withheld
+            ? null
+            : MaskedAddress.of(address),
         mayHaveArrived || deadLetter.cause() == Cause.OUTCOME_UNKNOWN
             ? messageId(deadLetter, event.content(), kinds.brandOf(type, event))
             : null,

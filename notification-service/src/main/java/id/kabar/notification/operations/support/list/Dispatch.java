@@ -1,11 +1,10 @@
 package id.kabar.notification.operations.support.list;
 
-import id.kabar.notification.event.Addresses;
+import id.kabar.notification.event.Recipient;
 import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.FormerAddress;
 import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.Recipients;
-import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.web.MaskedAddress;
 import java.time.Instant;
 import java.util.List;
@@ -39,10 +38,10 @@ record Dispatch(
         address = order.addressAt(addressedAt);
       }
     }
-    if (address == null || OrderService.ERASED.equals(resentTo)) {
+    if (address == null || Recipient.isErased(resentTo)) {
       return null;
     }
-    return resentTo == null || address.equals(Addresses.EXPIRED)
+    return resentTo == null || Recipient.of(address) instanceof Recipient.Expired
         ? MaskedAddress.of(address)
         : resentTo;
   }
