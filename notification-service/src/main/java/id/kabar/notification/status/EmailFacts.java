@@ -179,10 +179,7 @@ public record EmailFacts(
         && records.emailsAbout(event).reversed().stream()
             .filter(each -> !records.isRedirected(each))
             .limit(1)
-            .filter(
-                each ->
-                    !hasCorrectionBetween(
-                        requireNonNullElse(each.resentAt(), event.occurredAt()), Instant.MAX))
+            .filter(each -> !hasCorrectionBetween(createdAt(each, event), Instant.MAX))
             .anyMatch(records::failedAtUnknownAddress);
   }
 
@@ -303,9 +300,11 @@ public record EmailFacts(
 
   /** Whether the order's address was corrected between this email's creation and this time. */
   public boolean wasCorrectedBefore(Instant time) {
-    return stored != null
-        && event != null
-        && wasCorrectedBetween(requireNonNullElse(stored.resentAt(), event.occurredAt()), time);
+    return stored != null && event != null && wasCorrectedBetween(createdAt(stored, event), time);
+  }
+
+  private static Instant createdAt(StoredEmail email, OrderEvent event) {
+    return requireNonNullElse(email.resentAt(), event.occurredAt());
   }
 
   /** The masked recipient of a resend, unless a correction may have changed it since. */

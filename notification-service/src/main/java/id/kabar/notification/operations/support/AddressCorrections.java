@@ -121,7 +121,7 @@ class AddressCorrections {
 
   /** The warehouse's new address must not become the customer's. */
   private void requireCustomersAddress(HistorySubject subject, @Nullable UUID email) {
-    if (subject.order() == null) {
+    if (!(subject instanceof HistorySubject.OfOrder)) {
       throw notTheCustomers("This email has no order whose address could be corrected.");
     }
     if (email != null) {

@@ -6,6 +6,9 @@ import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.operations.support.AddressCorrections.Made;
+import id.kabar.notification.operations.support.HistorySubject.OfOrder;
+import id.kabar.notification.operations.support.HistorySubject.Standalone;
+import id.kabar.notification.operations.support.HistorySubject.Unknown;
 import id.kabar.notification.operations.support.deadletters.DeadLetterSummaries;
 import id.kabar.notification.operations.support.list.Labels;
 import id.kabar.notification.orderservice.AttachmentSummary;
@@ -26,6 +29,7 @@ import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.web.TechnicalCauses;
 import java.security.Principal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -72,17 +76,23 @@ class Histories {
     this.bounces = bounces;
   }
 
-  /** A role that may act on an email may see its subject. */
   OrderHistory afterAction(UUID subjectId, Principal account) {
-    return find(subjectId, false, true, account).orElseThrow();
+    return after(subjectId, account, null, null);
   }
 
   OrderHistory afterCorrection(UUID subjectId, Made correction, Principal account) {
-    return find(subjectId, false, true, account, correction, null).orElseThrow();
+    return after(subjectId, account, correction, null);
   }
 
   OrderHistory afterClosing(UUID subjectId, boolean unchanged, Principal account) {
-    return find(subjectId, false, true, account, null, unchanged).orElseThrow();
+    return after(subjectId, account, null, unchanged);
+  }
+
+  /** A role that may act on an email may see its subject. */
+  private OrderHistory after(
+      UUID subjectId, Principal account, @Nullable Made correction, @Nullable Boolean unchanged) {
+    return find(subjectId, /* full= */ false, /* subjects= */ true, account, correction, unchanged)
+        .orElseThrow();
   }
 
   /**
@@ -104,7 +114,7 @@ class Histories {
       @Nullable Made correction,
       @Nullable Boolean unchanged) {
     boolean causes = TechnicalCauses.areShownTo(account);
-    HistorySubject subject = null;
+    HistorySubject subject = new Unknown(subjectId);
     OrderActivity activity = OrderActivity.NONE;
     Map<UUID, List<AttachmentSummary>> attachments = new HashMap<>();
     var messages = OrderDirectory.Recipients.NONE;
@@ -118,16 +128,16 @@ class Histories {
           attachments.put(event.eventId(), orders.attachments(event));
         }
       }
-      note = subject.order() == null ? null : noteOn(subject.order(), activity.events());
+      note = subject instanceof OfOrder it ? noteOn(it.order(), activity.events()) : null;
       messages = directory.recipients(idsOfMessages(activity));
     } catch (OrderServiceException e) {
       note = TechnicalCauses.explain("Subjects cannot be shown.", e.getMessage(), causes);
     } catch (OrderLookupFailed e) {
-      unknown = subject == null && e.isPermanent();
+      unknown = subject instanceof Unknown && e.isPermanent();
       note = TechnicalCauses.explain("The history may be incomplete.", e.getMessage(), causes);
     }
-    UUID id = subject == null ? subjectId : subject.aggregateId();
-    Order order = subject == null ? null : subject.order();
+    UUID id = subject.aggregateId();
+    Order order = subject instanceof OfOrder it ? it.order() : null;
     activity = queries.withUnlistedEvents(id, activity);
     List<OrderEvent> events = activity.events();
     OrderRecords records = queries.of(id, events);
@@ -152,25 +162,21 @@ class Histories {
                             + " report was rejected, so it caused no email. ")
                 .orElse("")
             + verdict(emails, records, waits, note);
-    RequestedEmail standalone = subject == null || order != null ? null : subject.email();
-    String customer =
-        order != null ? order.customerEmail() : standalone == null ? null : standalone.to();
+    Heading heading = Heading.of(subject);
     return Optional.of(
         new OrderHistory(
             id,
-            standalone == null ? null : standalone.kind(),
-            standalone == null ? null : standalone.key(),
-            standalone == null ? null : standalone.reference(),
+            heading.kind(),
+            heading.key(),
+            heading.reference(),
             verdict,
-            order == null ? null : order.status(),
-            order == null ? null : order.orderNumber(),
-            order != null ? order.brand() : standalone == null ? null : standalone.brand(),
-            order == null ? null : order.totalAmount(),
-            order == null ? null : order.currency(),
-            customer == null ? null : origins.shown(customer),
-            order != null
-                ? order.dataExpiredAt()
-                : standalone == null ? null : standalone.dataExpiredAt(),
+            heading.status(),
+            heading.orderNumber(),
+            heading.brand(),
+            heading.totalAmount(),
+            heading.currency(),
+            heading.customer() == null ? null : origins.shown(heading.customer()),
+            heading.dataExpiredAt(),
             emails,
             steps,
             waits,
@@ -178,6 +184,50 @@ class Histories {
             correction == null ? null : correction.resentIn(order),
             correction == null ? null : correction.isReplacedIn(order),
             unchanged));
+  }
+
+  /** The fields of {@link OrderHistory} that describe its subject. */
+  private record Heading(
+      @Nullable String kind,
+      @Nullable String key,
+      @Nullable String reference,
+      @Nullable String status,
+      @Nullable String orderNumber,
+      @Nullable String brand,
+      @Nullable Long totalAmount,
+      @Nullable String currency,
+      @Nullable String customer,
+      @Nullable Instant dataExpiredAt) {
+
+    static Heading of(HistorySubject subject) {
+      return switch (subject) {
+        case OfOrder(Order it, _) ->
+            new Heading(
+                null,
+                null,
+                null,
+                it.status(),
+                it.orderNumber(),
+                it.brand(),
+                it.totalAmount(),
+                it.currency(),
+                it.customerEmail(),
+                it.dataExpiredAt());
+        case Standalone(RequestedEmail it) ->
+            new Heading(
+                it.kind(),
+                it.key(),
+                it.reference(),
+                null,
+                null,
+                it.brand(),
+                null,
+                null,
+                it.to(),
+                it.dataExpiredAt());
+        case Unknown _ -> new Heading(null, null, null, null, null, null, null, null, null, null);
+      };
+    }
   }
 
   private static List<UUID> idsOfMessages(OrderActivity activity) {

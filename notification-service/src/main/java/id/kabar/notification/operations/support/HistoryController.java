@@ -91,7 +91,8 @@ class HistoryController {
     Problems.requireSightOfAddresses(request);
     HistorySubject subject = HistorySubject.of(order, orders);
     EmailPreview preview = previews.of(subject.aggregateId(), email);
-    String ofOrder = subject.order() == null ? "" : " of order " + subject.aggregateId();
+    String ofOrder =
+        subject instanceof HistorySubject.OfOrder ? " of order " + subject.aggregateId() : "";
     audit.addressShown(operator.getName(), null, "email " + email + ofOrder);
     return preview;
   }

@@ -1,7 +1,5 @@
 package id.kabar.notification.operations.support;
 
-import static java.util.Objects.requireNonNull;
-
 import id.kabar.notification.orderservice.Order;
 import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
@@ -9,13 +7,16 @@ import id.kabar.notification.orderservice.RequestedEmail;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the id in a route names: an order, a requested email of an order, or a standalone email.
- *
- * @param order null for a standalone email
- * @param email null if the id is that of an order
- */
-record HistorySubject(@Nullable Order order, @Nullable RequestedEmail email) {
+/** What the id in a route names. */
+sealed interface HistorySubject {
+
+  /** An order. The event is that of the requested email whose id has led to it, if one has. */
+  record OfOrder(Order order, @Nullable UUID event) implements HistorySubject {}
+
+  record Standalone(RequestedEmail email) implements HistorySubject {}
+
+  /** An id for which {@link #of} has failed. This service may still have a history under it. */
+  record Unknown(UUID id) implements HistorySubject {}
 
   /**
    * Looks up the id of an order, or the id or event id of a requested email.
@@ -24,24 +25,33 @@ record HistorySubject(@Nullable Order order, @Nullable RequestedEmail email) {
    */
   static HistorySubject of(UUID id, OrderService orders) {
     try {
-      return new HistorySubject(orders.order(id), null);
+      return new OfOrder(orders.order(id), null);
     } catch (OrderLookupFailed e) {
       if (!e.isPermanent()) {
         throw e;
       }
       RequestedEmail email = orders.email(id).orElseThrow(() -> e);
-      return new HistorySubject(
-          email.orderId() == null ? null : orders.order(email.orderId()), email);
+      return email.orderId() == null
+          ? new Standalone(email)
+          : new OfOrder(orders.order(email.orderId()), email.eventId());
     }
   }
 
   /** The id that its history is stored under. */
-  UUID aggregateId() {
-    return order != null ? order.id() : requireNonNull(email).id();
+  default UUID aggregateId() {
+    return switch (this) {
+      case OfOrder it -> it.order().id();
+      case Standalone it -> it.email().id();
+      case Unknown it -> it.id();
+    };
   }
 
   /** Returns the email that a request means: the one that it names, else the one in its route. */
-  @Nullable UUID selected(@Nullable UUID named) {
-    return named != null || email == null ? named : email.eventId();
+  default @Nullable UUID selected(@Nullable UUID named) {
+    return switch (this) {
+      case OfOrder it when named == null -> it.event();
+      case Standalone it when named == null -> it.email().eventId();
+      default -> named;
+    };
   }
 }

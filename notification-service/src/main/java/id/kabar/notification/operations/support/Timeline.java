@@ -62,7 +62,7 @@ final class Timeline {
     activity.corrections().forEach(timeline::correction);
     activity.rejectedReports().forEach(timeline::rejection);
     records.losses().forEach(timeline::loss);
-    records.emails().forEach(email -> timeline.email(email, emails));
+    emails.forEach(timeline::email);
     records.attempts().forEach(timeline::attempt);
     records.reports().forEach(report -> timeline.report(report, records));
     records.deadLetters().forEach(deadLetter -> timeline.deadLetter(deadLetter, records));
@@ -160,20 +160,17 @@ final class Timeline {
     }
   }
 
-  private void email(StoredEmail email, List<EmailFacts> emails) {
+  private void email(EmailFacts facts) {
+    StoredEmail email = facts.stored();
+    if (email == null) {
+      return;
+    }
     UUID id = email.eventId();
     String name =
         (email.copyOf() == null ? "" : "shop's copy of the ")
             + nameOf(origins.of(id, email.type()).kind());
     if (email.resentAt() != null) {
-      String to =
-          suffix(
-              " to ",
-              emails.stream()
-                  .filter(it -> id.equals(it.id()))
-                  .findAny()
-                  .map(EmailFacts::resentTo)
-                  .orElse(null));
+      String to = suffix(" to ", facts.resentTo());
       add(
           email.resentAt(),
           "SENT_AGAIN",
