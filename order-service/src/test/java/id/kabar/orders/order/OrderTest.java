@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 class OrderTest {
@@ -285,6 +286,37 @@ class OrderTest {
         .hasToString("5fcda371-d267-85be-8cf1-506a8aed6057");
     assertThat(paidLater.cancel(Cancellation.NOW, false, NAMESPACE, CLOCK).orElseThrow().eventId())
         .hasToString("1667cb56-1398-8042-b027-a56e9908ee09");
+  }
+
+  /** The expected values were computed with SHA-256 outside of Kabar. */
+  @Test
+  void eventIdsOfAnOrderWithoutANumberAreTheSameInEveryVersion() {
+    UUID id = UUID.fromString("019a0000-0000-7000-8000-000000000001");
+    NewOrder request = GivenRequests.order(BODY.replace("'orderNumber': 'INV/1',", ""));
+    Order paid = new Order(id, request, CLOCK);
+    Order paidLater = new Order(id, request, CLOCK);
+
+    assertThat(pay(paid).eventId()).hasToString("019a0000-0000-7000-8ae6-92019fdb036c");
+    assertThat(confirm(paidLater).eventId()).hasToString("019a0000-0000-7000-9877-0ab00c465076");
+    assertThat(paidLater.cancel(Cancellation.NOW, false, NAMESPACE, CLOCK).orElseThrow().eventId())
+        .hasToString("019a0000-0000-7000-a781-d34ad2cd7e4f");
+  }
+
+  /** The expected values were computed with SHA-256 outside of Kabar. */
+  @Test
+  void followUpIdsDeriveFromTheConfirmationOrElseThePaymentOrElseTheOrder() {
+    Order paidLater = order(BODY);
+    confirm(paidLater);
+    pay(paidLater);
+    UUID id = UUID.fromString("019a0000-0000-7000-8000-000000000001");
+    Order older = new Order(id, GivenRequests.order(BODY), CLOCK);
+    pay(older);
+    ReflectionTestUtils.setField(older, "paymentEventId", null); // 0.1.0 did not store it
+
+    assertThat(paidLater.refund(REFUND, CLOCK).eventId())
+        .hasToString("3d32a83b-97bd-863d-b22a-6918e7c093cb");
+    assertThat(older.ship(SHIPMENT, CLOCK).eventId())
+        .hasToString("a0f435bd-9107-8a35-a0eb-c8419c197b5a");
   }
 
   @Test
