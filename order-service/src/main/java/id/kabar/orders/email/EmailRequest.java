@@ -9,7 +9,7 @@ import id.kabar.orders.event.EventIds;
 import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderSnapshot;
 import id.kabar.orders.intake.origin.RowOrigin;
-import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.RepeatedChanges;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderStatus;
@@ -142,7 +142,7 @@ class EmailRequest implements Persistable<UUID> {
       RowOrigin row,
       @Nullable Order order,
       UUID namespace,
-      RecoveryState recovery) {
+      RepeatedChanges repeatedChanges) {
     if (!row.emailIds().isEmpty()) {
       takeIds(row.emailIds());
       ccOrBcc =
@@ -152,7 +152,7 @@ class EmailRequest implements Persistable<UUID> {
               .isPresent();
     } else if (order != null
         && request.to() == null
-        && recovery.followedLostErasure(
+        && repeatedChanges.followedLostErasure(
             eventId, order.id(), new EmailAddress(order.addresses().firstMailbox()))) {
       takeIds(idsOf(request, order.addresses().erasedFirst(namespace).stored(), namespace));
     }

@@ -10,7 +10,7 @@ import id.kabar.orders.api.SecretBodies;
 import id.kabar.orders.attachment.Attachments;
 import id.kabar.orders.intake.origin.Origin;
 import id.kabar.orders.intake.origin.RowOrigin;
-import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.RepeatedChanges;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.OrderRejection;
@@ -76,7 +76,7 @@ public class RequestedEmails {
   private final EventPublisher publisher;
   private final Attachments attachments;
   private final EmailSettings settings;
-  private final RecoveryState recovery;
+  private final RepeatedChanges repeatedChanges;
   private final Clock clock;
 
   RequestedEmails(
@@ -86,7 +86,7 @@ public class RequestedEmails {
       EventPublisher publisher,
       Attachments attachments,
       EmailSettings settings,
-      RecoveryState recovery,
+      RepeatedChanges repeatedChanges,
       Clock clock) {
     this.emails = emails;
     this.orders = orders;
@@ -94,7 +94,7 @@ public class RequestedEmails {
     this.publisher = publisher;
     this.attachments = attachments;
     this.settings = settings;
-    this.recovery = recovery;
+    this.repeatedChanges = repeatedChanges;
     this.clock = clock;
   }
 
@@ -134,7 +134,7 @@ public class RequestedEmails {
     var email =
         new EmailRequest(request, order, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
     if (origin instanceof RowOrigin row && row.recovered()) {
-      email.restoreIds(request, row, order, namespace, recovery);
+      email.restoreIds(request, row, order, namespace, repeatedChanges);
     }
     if (request.isSecret()) {
       email.keepSecretUntil(secretExpiry(request, origin, email.createdAt));
@@ -167,7 +167,7 @@ public class RequestedEmails {
 
   /** After a restore, the order may lack an erased address that only a lost correction had. */
   private Predicate<EmailAddress> erasedFrom(@Nullable Order order) {
-    var repeatedErasures = SingletonSupplier.of(recovery::erasedAsFormer);
+    var repeatedErasures = SingletonSupplier.of(repeatedChanges::erasedAsFormer);
     return address ->
         order != null
             && (order.addresses().contains(address)

@@ -1,6 +1,6 @@
 package id.kabar.orders.intake.recovery;
 
-/** The statements of {@link RecoveryState}. databases/restore.sh audits each restore. */
+/** The statements of a recovery. databases/restore.sh audits each restore. */
 final class RecoverySql {
 
   /**

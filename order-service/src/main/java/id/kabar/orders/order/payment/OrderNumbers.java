@@ -2,7 +2,7 @@ package id.kabar.orders.order.payment;
 
 import id.kabar.orders.intake.origin.Origin;
 import id.kabar.orders.intake.origin.RowOrigin;
-import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.RepeatedChanges;
 import id.kabar.orders.order.NewOrder;
 import id.kabar.orders.order.Order;
 import id.kabar.orders.order.Orders;
@@ -24,7 +24,7 @@ class OrderNumbers {
   private final Orders orders;
   private final OrderEvents events;
   private final OrderCorrections corrections;
-  private final RecoveryState recovery;
+  private final RepeatedChanges repeatedChanges;
   private final Supplier<UUID> ids;
   private final Clock clock;
 
@@ -32,13 +32,13 @@ class OrderNumbers {
       Orders orders,
       OrderEvents events,
       OrderCorrections corrections,
-      RecoveryState recovery,
+      RepeatedChanges repeatedChanges,
       Supplier<UUID> ids,
       Clock clock) {
     this.orders = orders;
     this.events = events;
     this.corrections = corrections;
-    this.recovery = recovery;
+    this.repeatedChanges = repeatedChanges;
     this.ids = ids;
     this.clock = clock;
   }
@@ -61,7 +61,7 @@ class OrderNumbers {
     boolean erased =
         number != null
             && preceded
-            && recovery.wasErased(
+            && repeatedChanges.wasErased(
                 number, customer, reported.addresses().erasedFirst(events.namespace()));
     Order order = erased ? new Order(reported.id(), request.erased(), clock) : reported;
     events.requirePublishable(order);
@@ -75,7 +75,7 @@ class OrderNumbers {
       corrections.applyEarly(orders.save(order));
       if (first == null
           && !customer.isSameMailbox(order.customerEmail())
-          && recovery.erasedAsFormer().test(customer)) {
+          && repeatedChanges.erasedAsFormer().test(customer)) {
         order.restoreFirstAddress(order.addresses().erasedFirst(events.namespace()));
       }
     }

@@ -3,6 +3,7 @@ package id.kabar.orders.order.web;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.RepeatedChanges;
 import id.kabar.orders.order.correction.AddressChanges;
 import id.kabar.orders.order.correction.AddressState;
 import io.swagger.v3.oas.annotations.Operation;
@@ -61,8 +62,11 @@ class CorrectedOrderController {
 
   private final AddressChanges changes;
   private final RecoveryState recovery;
+  private final RepeatedChanges repeated;
 
-  CorrectedOrderController(AddressChanges changes, RecoveryState recovery) {
+  CorrectedOrderController(
+      AddressChanges changes, RecoveryState recovery, RepeatedChanges repeated) {
+    this.repeated = repeated;
     this.recovery = recovery;
     this.changes = changes;
   }
@@ -95,7 +99,7 @@ class CorrectedOrderController {
         changes.statesOf(
             Stream.concat(page.orderIds().stream(), page.erasedOrderIds().stream()).toList()),
         page.failedCorrections(),
-        recovery.erasedFormerAddresses(page.erasedOrderIds()),
+        repeated.erasedFormerAddresses(page.erasedOrderIds()),
         recovering,
         recovery.restoredAt().orElse(Instant.EPOCH),
         page.nextCursor(),

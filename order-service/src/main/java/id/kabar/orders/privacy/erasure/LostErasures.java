@@ -1,7 +1,7 @@
 package id.kabar.orders.privacy.erasure;
 
 import id.kabar.orders.intake.recovery.ChangeType;
-import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.RepeatedChanges;
 import id.kabar.orders.privacy.erasure.ErasureScope.Address;
 import id.kabar.orders.privacy.erasure.ErasureScope.Request;
 import id.kabar.orders.values.customer.EmailAddress;
@@ -22,12 +22,12 @@ class LostErasures implements ChangeType {
 
   private final JdbcClient jdbc;
   private final Erasures erasures;
-  private final RecoveryState recovery;
+  private final RepeatedChanges repeatedChanges;
 
-  LostErasures(DataSource connections, Erasures erasures, RecoveryState recovery) {
+  LostErasures(DataSource connections, Erasures erasures, RepeatedChanges repeatedChanges) {
     this.jdbc = JdbcClient.create(new LongRunningDataSource(connections));
     this.erasures = erasures;
-    this.recovery = recovery;
+    this.repeatedChanges = repeatedChanges;
   }
 
   @Override
@@ -49,7 +49,8 @@ class LostErasures implements ChangeType {
             .param(request.salt())
             .query(Address.class)
             .list()) {
-      if (recovery.wasErased(it.orderNumber(), new EmailAddress(it.address()), it.digest())) {
+      if (repeatedChanges.wasErased(
+          it.orderNumber(), new EmailAddress(it.address()), it.digest())) {
         jdbc.sql(ErasureSql.LIST_ORDER).params(it.orderNumber(), request.salt()).update();
       }
     }

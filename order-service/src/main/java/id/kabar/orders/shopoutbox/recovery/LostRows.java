@@ -4,6 +4,7 @@ import static id.kabar.orders.shopoutbox.connection.KabarUnavailable.inKabar;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.intake.origin.RowKey;
+import id.kabar.orders.intake.recovery.AppliedRows;
 import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
@@ -48,6 +49,7 @@ public class LostRows {
   private static final long DAY = Duration.ofDays(1).toMillis();
 
   private final RecoveryState state;
+  private final AppliedRows applied;
   private final Reports reports;
   private final RowErasures erasures;
   private final ChangeRows changes;
@@ -60,11 +62,13 @@ public class LostRows {
 
   public LostRows(
       RecoveryState state,
+      AppliedRows applied,
       Reports reports,
       RowErasures erasures,
       ChangeRows changes,
       ShopOutboxSettings settings) {
     this.state = state;
+    this.applied = applied;
     this.reports = reports;
     this.erasures = erasures;
     this.changes = changes;
@@ -88,7 +92,8 @@ public class LostRows {
 
   private void reopenAfterServerChange(ShopConnection shop) {
     while (true) {
-      RecoveryState.Server server = inKabar(state::server);
+      runInKabar(state::storeNotedReport); // the next statement depends on it
+      AppliedRows.Server server = inKabar(applied::server);
       if (server.id().equals(comparedServer)) {
         tableHasAllReports = server.tableHasAllReports();
         return;
@@ -100,7 +105,7 @@ public class LostRows {
     }
   }
 
-  private void compare(ShopConnection shop, RecoveryState.Server server) {
+  private void compare(ShopConnection shop, AppliedRows.Server server) {
     long now = shop.inTransaction(time -> time);
     long since = requireNonNullElse(server.comparedMs(), 0L);
     if (since > 0 && since < now - retention) {
@@ -154,7 +159,7 @@ public class LostRows {
 
   private void reopenLost(ShopConnection shop, List<Done> rows) {
     Set<String> known =
-        inKabar(() -> state.appliedAmong(rows.stream().map(Done::recordKey).toList()));
+        inKabar(() -> applied.appliedAmong(rows.stream().map(Done::recordKey).toList()));
     List<Done> lost = rows.stream().filter(row -> !known.contains(row.recordKey())).toList();
     if (!lost.isEmpty()) {
       erasures.finish(shop); // a lost row would bring an erased person's data back
@@ -245,7 +250,7 @@ public class LostRows {
   public void recordDone(List<Mark> marks, long now) {
     List<RowKey> keys = marks.stream().filter(Mark::isDone).map(mark -> mark.row().key()).toList();
     if (!keys.isEmpty()) {
-      requireSameServer(() -> state.recordApplied(comparedServer, keys, now));
+      requireSameServer(() -> applied.recordApplied(comparedServer, keys, now));
       appliedSinceComparison = true;
       marks.stream()
           .filter(it -> it.isDone() && it.row().isLost())
@@ -263,14 +268,14 @@ public class LostRows {
       recordComparison(comparedServer, now, false);
       changes.probe(shop);
     } else {
-      requireSameServer(() -> state.server().id().equals(comparedServer));
+      requireSameServer(() -> applied.server().id().equals(comparedServer));
     }
-    runInKabar(() -> state.prune(now - retention - DAY));
+    runInKabar(() -> applied.prune(now - retention - DAY));
     changes.check(shop);
   }
 
   private void recordComparison(String server, long now, boolean olderVersion) {
-    requireSameServer(() -> state.recordComparison(server, now, olderVersion));
+    requireSameServer(() -> applied.recordComparison(server, now, olderVersion));
     comparedAt = now;
     appliedSinceComparison = false;
   }

@@ -9,7 +9,7 @@ import id.kabar.orders.api.Problem;
 import id.kabar.orders.intake.origin.RowOrigin;
 import id.kabar.orders.intake.origin.RowPosition;
 import id.kabar.orders.intake.recovery.ChangeType;
-import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.RepeatedChanges;
 import id.kabar.orders.intake.rejection.RejectedReports;
 import id.kabar.orders.intake.rejection.Report;
 import id.kabar.orders.order.Order;
@@ -51,7 +51,7 @@ record CorrectionsFirst(
     OrderPayments payments,
     Disputes disputes,
     RejectedReports rejected,
-    RecoveryState recovery,
+    RepeatedChanges repeatedChanges,
     JsonBodies bodies) {
 
   static final String TYPE = "correction";
@@ -88,7 +88,7 @@ record CorrectionsFirst(
   }
 
   private List<JsonNode> lostCorrectionsOf(String number) {
-    return recovery
+    return repeatedChanges
         .lostChanges(ChangeType.CORRECTION, number)
         .filter(it -> number.equals(it.path("orderNumber").stringValue("")))
         .toList();

@@ -8,7 +8,8 @@ import static org.awaitility.Awaitility.await;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
-import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.intake.recovery.AppliedRows;
+import id.kabar.orders.intake.recovery.RepeatedChanges;
 import id.kabar.orders.shopoutbox.RowOutcomes;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
@@ -74,7 +75,8 @@ abstract class ChangeRowsContract {
   @Autowired private ChangeRows changes;
   @Autowired private RowErasures erasures;
   @Autowired private RowOutcomes outcomes;
-  @Autowired private RecoveryState recovery;
+  @Autowired private AppliedRows appliedRows;
+  @Autowired private RepeatedChanges repeatedChanges;
   @Autowired private Diagnostic restoreDiagnostic;
 
   private final String prefix = UUID.randomUUID() + "-";
@@ -732,7 +734,7 @@ abstract class ChangeRowsContract {
     restore();
     reader.poll(connection);
 
-    assertThat(recovery.lostChanges("kabar-correction", prefix + "é"))
+    assertThat(repeatedChanges.lostChanges("kabar-correction", prefix + "é"))
         .map(it -> it.get("orderNumber").asString())
         .containsExactly(prefix + "é");
     drain();
@@ -825,14 +827,14 @@ abstract class ChangeRowsContract {
     restore();
     drain();
     assertThat(view().get("unchecked")).isEqualTo(unchecked);
-    assertThat(recovery.server().tableHasAllReports()).isFalse();
+    assertThat(appliedRows.server().tableHasAllReports()).isFalse();
 
     api.post("/shop-outbox/accept-restore", "", Shop.operator());
     backUp();
     restore();
     drain();
     assertThat(view().hasNonNull("unchecked")).isFalse();
-    assertThat(recovery.server().tableHasAllReports()).isTrue();
+    assertThat(appliedRows.server().tableHasAllReports()).isTrue();
   }
 
   @Test

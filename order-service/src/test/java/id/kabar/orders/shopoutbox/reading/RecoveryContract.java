@@ -120,7 +120,7 @@ interface RecoveryContract extends ShopOutboxSteps {
     UUID notInFeed = UUID.randomUUID();
     api().sql().update("insert into event_origin (event_id, headers) values (?, '{}')", notInFeed);
     api().sql().update("update event_origin set stored_at = now() - interval '46 days'");
-    recovery().prune(0);
+    appliedRows().prune(0);
     assertThat(rebuiltEvent("lost")).contains("kabar-recovered-from");
     assertThat(api().sql().queryForList("select event_id from event_origin", UUID.class))
         .doesNotContain(notInFeed);
@@ -210,7 +210,9 @@ interface RecoveryContract extends ShopOutboxSteps {
 
   @Test
   default void idleHousekeepingWritesNothingButNoticesALostServer() {
-    var lost = new LostRows(recovery(), reports(), erasures(kabar()), changes(), settings(kabar()));
+    var lost =
+        new LostRows(
+            recovery(), appliedRows(), reports(), erasures(kabar()), changes(), settings(kabar()));
     String version = "select xmin::text from row_comparison";
     lost.recover(connection(), Set.of());
     String before = api().sql().queryForObject(version, String.class);
@@ -337,7 +339,7 @@ interface RecoveryContract extends ShopOutboxSteps {
       recovery().recordUntracedReport();
     }
 
-    recovery().prune(0);
+    appliedRows().prune(0);
     recovery().recordUntracedReport();
 
     assertThat(recovery().unchecked().isPresent()).isEqualTo(unchecked);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.orders.Shop;
+import id.kabar.orders.intake.recovery.AppliedRows;
 import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.RowOutcomes;
 import id.kabar.orders.shopoutbox.RowOutcomes.EmailOutcome;
@@ -273,7 +274,7 @@ interface ShopOutboxSteps {
       ShopOutboxSettings settings, RecoveryState state, RowWorkers workers) {
     var outage = new KabarOutage();
     RowErasures erasures = erasures(kabar());
-    var lost = new LostRows(state, reports(), erasures, changes(), settings);
+    var lost = new LostRows(state, appliedRows(), reports(), erasures, changes(), settings);
     var reader = new ShopOutboxReader(settings, reports(), state, lost, workers, outage);
     var housekeeping =
         new Housekeeping(
@@ -281,6 +282,10 @@ interface ShopOutboxSteps {
     var loop = new ReaderLoop(settings, reader, housekeeping, state, outage);
     closing(loop::stop);
     return new ReadingInstance(loop, reader, housekeeping);
+  }
+
+  default AppliedRows appliedRows() {
+    return new AppliedRows(JdbcClient.create(api().sql()));
   }
 
   default RowWorkers workers() {
