@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ApiDescription {
 
   private static final String INTERNAL_PATHS =
-      "/(corrected-orders|email-outcomes.*|search.*|emails/.*/(recipients|secret)|rejected-reports/.*/(handled|recipient))";
+      "/(corrected-orders|email-outcomes.*|events/messages|search.*|emails/.*/(recipients|secret)|rejected-reports/.*/(handled|recipient))";
 
   @Bean
   OpenApiCustomizer tokensAndIdempotencyKeys() {

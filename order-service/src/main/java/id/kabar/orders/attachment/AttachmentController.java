@@ -1,7 +1,12 @@
 package id.kabar.orders.attachment;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.Permits;
 import id.kabar.orders.api.Problem;
+import id.kabar.orders.attachment.Attachments.ShortMessage;
 import id.kabar.orders.security.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -10,6 +15,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +29,22 @@ import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the files and the message of an event. */
 @Tag(name = "events")
 @RestController
-@RequestMapping("/events/{eventId}")
+@RequestMapping("/events")
 class AttachmentController {
 
   record AttachmentList(List<AttachmentView> attachments) {}
 
   /** A larger MIME message has files, and takes turns with them. */
   private static final int SMALL_MESSAGE = 1024 * 1024;
+
+  private static final String MESSAGES = "application/vnd.kabar.messages";
+  private static final int MAX_IDS = 100;
 
   private final Permits downloads = new Permits(4, "downloads");
 
@@ -51,9 +61,9 @@ class AttachmentController {
 
   @Operation(summary = "List the attachments of an event")
   @ApiResponse(responseCode = "200", description = "The files, in the order of the request")
-  @GetMapping(path = "/attachments", produces = MediaType.APPLICATION_JSON_VALUE)
+  @GetMapping(path = "/{eventId}/attachments", produces = MediaType.APPLICATION_JSON_VALUE)
   AttachmentList listAttachments(@PathVariable UUID eventId) {
-    return new AttachmentList(ifPermitted(eventId, attachments.of(eventId)));
+    return new AttachmentList(ifPermitted(List.of(eventId), attachments.of(eventId)));
   }
 
   @Operation(summary = "Download an attachment")
@@ -66,7 +76,7 @@ class AttachmentController {
               schema = @Schema(type = "string", format = "binary")))
   @ApiResponse(responseCode = "404", description = "Attachment not found")
   @ApiResponse(responseCode = "410", description = "The file has expired or was erased")
-  @GetMapping("/attachments/{index}")
+  @GetMapping("/{eventId}/attachments/{index}")
   void downloadAttachment(
       @PathVariable UUID eventId,
       @Parameter(description = "The position in the list, from 0") @PathVariable int index,
@@ -95,7 +105,7 @@ class AttachmentController {
       responseCode = "404",
       description = "The event has no message, or has a MIME message")
   @ApiResponse(responseCode = "410", description = "The message has expired or was erased")
-  @GetMapping("/message")
+  @GetMapping("/{eventId}/message")
   void getMessage(@PathVariable UUID eventId, HttpServletResponse response) throws IOException {
     serveMessage(eventId, MessageForm.FIELDS, _ -> messages, response);
   }
@@ -112,10 +122,52 @@ class AttachmentController {
               schema = @Schema(type = "string", format = "binary")))
   @ApiResponse(responseCode = "404", description = "The event has no MIME message")
   @ApiResponse(responseCode = "410", description = "The message has expired or was erased")
-  @GetMapping("/mime")
+  @GetMapping("/{eventId}/mime")
   void getMimeMessage(@PathVariable UUID eventId, HttpServletResponse response) throws IOException {
     serveMessage(
         eventId, MessageForm.MIME, size -> size <= SMALL_MESSAGE ? messages : downloads, response);
+  }
+
+  @Operation(
+      summary = "Download the small messages of up to 100 events",
+      description =
+          "For notification-service. Omits a message that is missing, expired or erased, and those beyond 512 KiB in all. A private or secret one requires the scope emails:secrets.")
+  @ApiResponse(
+      responseCode = "200",
+      description =
+          "For each message, a line with its event id, its media type and its size in bytes, separated by spaces and ended by LF. The bytes follow, as /message or /mime returns them",
+      content =
+          @Content(mediaType = MESSAGES, schema = @Schema(type = "string", format = "binary")))
+  @ApiResponse(responseCode = "400", description = "Invalid parameter")
+  @GetMapping("/messages")
+  void downloadMessages(@RequestParam List<UUID> ids, HttpServletResponse response)
+      throws IOException {
+    if (ids.size() > MAX_IDS) {
+      throw new InvalidRequest(
+          List.of(new InvalidField("ids", "must have at most " + MAX_IDS + " event ids")));
+    }
+    messages.acquire();
+    try {
+      write(joined(ifPermitted(ids, attachments.shortMessages(ids))), MESSAGES, response);
+    } finally {
+      messages.release();
+    }
+  }
+
+  private static byte[] joined(List<ShortMessage> found) {
+    var body = new ByteArrayOutputStream();
+    for (ShortMessage message : found) {
+      String line =
+          message.eventId()
+              + " "
+              + message.form().contentType
+              + " "
+              + message.content().length
+              + "\n";
+      body.writeBytes(line.getBytes(US_ASCII));
+      body.writeBytes(message.content());
+    }
+    return body.toByteArray();
   }
 
   private void serveMessage(
@@ -128,7 +180,7 @@ class AttachmentController {
     try {
       Optional<byte[]> content = attachments.shortMessage(eventId, form);
       if (content.isPresent()) {
-        write(ifPermitted(eventId, content.get()), form.contentType, response);
+        write(ifPermitted(List.of(eventId), content.get()), form.contentType, response);
         return;
       }
     } finally {
@@ -144,7 +196,7 @@ class AttachmentController {
   }
 
   private AttachmentView findMessage(UUID eventId, MessageForm form) {
-    return ifPermitted(eventId, attachments.rowOf(eventId, form))
+    return ifPermitted(List.of(eventId), attachments.rowOf(eventId, form))
         .orElseThrow(
             () ->
                 Problem.NOT_FOUND.exception(
@@ -183,15 +235,15 @@ class AttachmentController {
   }
 
   /** Checks after the read, or an email that commits in between would pass. */
-  private <T> T ifPermitted(UUID eventId, T read) {
-    if (!caller.mayReadSecrets() && attachments.areSecret(eventId)) {
+  private <T> T ifPermitted(List<UUID> eventIds, T read) {
+    if (!caller.mayReadSecrets() && attachments.areSecret(eventIds)) {
       caller.requireSecrets();
     }
     return read;
   }
 
   private AttachmentView find(UUID eventId, int index) {
-    List<AttachmentView> files = ifPermitted(eventId, attachments.of(eventId));
+    List<AttachmentView> files = ifPermitted(List.of(eventId), attachments.of(eventId));
     if (index < 0 || index >= files.size()) {
       throw Problem.NOT_FOUND.exception("Event " + eventId + " has no attachment " + index + ".");
     }

@@ -36,13 +36,24 @@ public final class AttachmentSql {
       """;
 
   static final String ARE_SECRET =
-      "select exists (select from email_request where event_id = ? and (secret or private))";
+      "select exists (select from email_request where event_id = any(?) and (secret or private))";
 
   static final String WHOLE =
       """
       select content
       from attachment
       where event_id = :eventId and position = :position and content is not null and size <= :length
+      """;
+
+  // "offset 0" keeps the plan on the primary key, whatever the statistics say.
+  static final String SHORT_MESSAGES =
+      """
+      select event_id, position, content
+      from (select event_id, position, content, sum(size) over (order by turn, position) as total
+            from unnest(:eventIds) with ordinality wanted (id, turn)
+            cross join lateral (select * from attachment where event_id = wanted.id and position >= :first offset 0) stored
+            where content is not null and size <= :length) message
+      where total <= :length
       """;
 
   static final String PART =

@@ -43,12 +43,15 @@ public class Attachments {
     }
 
     MessageForm form() {
-      return position == AttachmentSql.MIME ? MessageForm.MIME : MessageForm.FIELDS;
+      return MessageForm.at(position);
     }
   }
 
   /** {@code available} is false once the message has expired or was erased. */
   public record StoredMessage(MessageForm form, boolean available) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record ShortMessage(UUID eventId, MessageForm form, byte[] content) {}
 
   private final JdbcClient jdbc;
   private final AttachmentSettings settings;
@@ -205,8 +208,12 @@ public class Attachments {
         : "were dropped: an earlier request recorded this with other files or none; send new files with POST /emails";
   }
 
-  boolean areSecret(UUID eventId) {
-    return jdbc.sql(AttachmentSql.ARE_SECRET).param(eventId).query(Boolean.class).single();
+  /** Whether any of these events belongs to a secret email or a private message. */
+  boolean areSecret(List<UUID> eventIds) {
+    return jdbc.sql(AttachmentSql.ARE_SECRET)
+        .param(eventIds.toArray(UUID[]::new))
+        .query(Boolean.class)
+        .single();
   }
 
   /** Returns a message that is available and that one statement can read. */
@@ -217,6 +224,19 @@ public class Attachments {
         .param("length", PART_BYTES)
         .query((row, _) -> row.getBytes(1))
         .optional();
+  }
+
+  /** Returns the first of these events' available messages, as many as one statement can read. */
+  List<ShortMessage> shortMessages(List<UUID> eventIds) {
+    return jdbc.sql(AttachmentSql.SHORT_MESSAGES)
+        .param("eventIds", eventIds.toArray(UUID[]::new))
+        .param("first", AttachmentSql.MESSAGE)
+        .param("length", PART_BYTES)
+        .query(
+            (row, _) ->
+                new ShortMessage(
+                    row.getObject(1, UUID.class), MessageForm.at(row.getInt(2)), row.getBytes(3)))
+        .list();
   }
 
   /** Returns nothing once the file has expired or was erased. */

@@ -19,4 +19,8 @@ public enum MessageForm {
     this.position = position;
     this.contentType = contentType;
   }
+
+  static MessageForm at(int position) {
+    return position == MIME.position ? MIME : FIELDS;
+  }
 }

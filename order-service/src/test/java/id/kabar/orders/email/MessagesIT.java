@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -297,6 +298,61 @@ class MessagesIT {
                 GivenRows.withKey("1@" + GivenRows.unusedTime()),
                 Duration.ofHours(1)))
         .isInstanceOf(Outcome.Accepted.class);
+  }
+
+  @Test
+  void oneRequestReturnsTheAvailableMessagesAsTheSingleRoutesDo() {
+    Response fields = send(RESET + ", " + LOGO);
+    Response raw = sendMime("raw", customer, "Subject: a\r\n\r\nb");
+    Response erased = sendMime("erased", "erased-" + customer, "Subject: a\r\n\r\nb");
+    erase("erased-" + customer);
+
+    Response all = messages(UUID.randomUUID() + "," + eventIds(fields, erased, raw));
+
+    assertThat(all.header("Content-Type")).contains("application/vnd.kabar.messages");
+    assertThat(all.body())
+        .isEqualTo(
+            part(fields, "application/json", message(fields))
+                + part(raw, "message/rfc822", mimeOf(raw)));
+    assertThat(messages(eventIds(erased)))
+        .returns(200, Response::status)
+        .returns("", Response::body);
+  }
+
+  @Test
+  void oneRequestForMessagesIsBoundedInBytesAndIds() {
+    String line = "x".repeat(98) + "\r\n";
+    Response huge = sendMime("huge", customer, "Subject: a\r\n\r\n" + line.repeat(6000));
+    Response first = sendMime("first", customer, "Subject: a\r\n\r\n" + line.repeat(3000));
+    Response second = sendMime("second", customer, "Subject: a\r\n\r\n" + line.repeat(3000));
+    String id = eventIds(first);
+
+    for (String ids :
+        List.of(
+            eventIds(huge, first, second),
+            id + ("," + id).repeat(99),
+            id + ",," + eventIds(second))) {
+      assertThat(messages(ids).body()).isEqualTo(part(first, "message/rfc822", mimeOf(first)));
+    }
+    assertThat(messages(id + ("," + id).repeat(100)).fieldsAtFault()).containsExactly("ids");
+    assertThat(messages("none").status()).isEqualTo(400);
+  }
+
+  private Response sendMime(String name, String to, String email) {
+    return shop.post(
+        "/emails", "{\"key\": \"%s\", \"to\": \"%s\", %s}".formatted(name + key, to, mime(email)));
+  }
+
+  private Response messages(String eventIds) {
+    return shop.get("/events/messages?ids=" + eventIds);
+  }
+
+  private static String eventIds(Response... emails) {
+    return String.join(",", Stream.of(emails).map(it -> it.text("eventId")).toList());
+  }
+
+  private static String part(Response email, String type, Response single) {
+    return email.text("eventId") + " " + type + " " + single.body().length() + "\n" + single.body();
   }
 
   private Response mimeOf(Response email) {

@@ -369,8 +369,15 @@ class ApiAccessIT {
               "{\"key\": \"mime-%s\", \"to\": \"ani@secret.example\", %s %s}"
                   .formatted(fields.length(), fields, GivenMessages.mime("Subject: z0ne"));
           String mimeEvent = shop.post("/emails", mime, ofShop).text("eventId");
-          for (String part : List.of("/message", "/attachments", "/attachments/0", "/mime")) {
-            String path = "/events/" + (part.equals("/mime") ? mimeEvent : event) + part;
+          for (String part :
+              List.of(
+                  event + "/message",
+                  event + "/attachments",
+                  event + "/attachments/0",
+                  mimeEvent + "/mime",
+                  "messages?ids=" + UUID.randomUUID() + "," + event)) {
+            String path = "/events/" + part;
+            assertThat(shop.get(path, of("ani@secret.example")).status()).isEqualTo(403);
             assertThat(shop.get(path).status()).isEqualTo(401);
             assertThat(shop.get(path, ofShop).status()).as(fields + part).isEqualTo(status);
             assertThat(shop.get(path, ofService).body()).contains("z0ne");
