@@ -48,6 +48,10 @@ import org.springframework.stereotype.Component;
 @Component
 class Histories {
 
+  /** The fields that an order and a standalone email both have. */
+  private record Addressee(
+      @Nullable String shown, @Nullable String brand, @Nullable Instant dataExpiredAt) {}
+
   private final HistoryQueries queries;
   private final EmailStatuses statuses;
   private final OrderService orders;
@@ -162,21 +166,29 @@ class Histories {
                             + " report was rejected, so it caused no email. ")
                 .orElse("")
             + verdict(emails, records, waits, note);
-    Heading heading = Heading.of(subject);
+    RequestedEmail standalone = subject instanceof Standalone it ? it.email() : null;
+    Addressee addressee =
+        switch (subject) {
+          case OfOrder(Order it, _) ->
+              new Addressee(origins.shown(it.customerEmail()), it.brand(), it.dataExpiredAt());
+          case Standalone(RequestedEmail it) ->
+              new Addressee(origins.shown(it.to()), it.brand(), it.dataExpiredAt());
+          case Unknown _ -> new Addressee(null, null, null);
+        };
     return Optional.of(
         new OrderHistory(
             id,
-            heading.kind(),
-            heading.key(),
-            heading.reference(),
+            standalone == null ? null : standalone.kind(),
+            standalone == null ? null : standalone.key(),
+            standalone == null ? null : standalone.reference(),
             verdict,
-            heading.status(),
-            heading.orderNumber(),
-            heading.brand(),
-            heading.totalAmount(),
-            heading.currency(),
-            heading.customer() == null ? null : origins.shown(heading.customer()),
-            heading.dataExpiredAt(),
+            order == null ? null : order.status(),
+            order == null ? null : order.orderNumber(),
+            addressee.brand(),
+            order == null ? null : order.totalAmount(),
+            order == null ? null : order.currency(),
+            addressee.shown(),
+            addressee.dataExpiredAt(),
             emails,
             steps,
             waits,
@@ -184,50 +196,6 @@ class Histories {
             correction == null ? null : correction.resentIn(order),
             correction == null ? null : correction.isReplacedIn(order),
             unchanged));
-  }
-
-  /** The fields of {@link OrderHistory} that describe its subject. */
-  private record Heading(
-      @Nullable String kind,
-      @Nullable String key,
-      @Nullable String reference,
-      @Nullable String status,
-      @Nullable String orderNumber,
-      @Nullable String brand,
-      @Nullable Long totalAmount,
-      @Nullable String currency,
-      @Nullable String customer,
-      @Nullable Instant dataExpiredAt) {
-
-    static Heading of(HistorySubject subject) {
-      return switch (subject) {
-        case OfOrder(Order it, _) ->
-            new Heading(
-                null,
-                null,
-                null,
-                it.status(),
-                it.orderNumber(),
-                it.brand(),
-                it.totalAmount(),
-                it.currency(),
-                it.customerEmail(),
-                it.dataExpiredAt());
-        case Standalone(RequestedEmail it) ->
-            new Heading(
-                it.kind(),
-                it.key(),
-                it.reference(),
-                null,
-                null,
-                it.brand(),
-                null,
-                null,
-                it.to(),
-                it.dataExpiredAt());
-        case Unknown _ -> new Heading(null, null, null, null, null, null, null, null, null, null);
-      };
-    }
   }
 
   private static List<UUID> idsOfMessages(OrderActivity activity) {
