@@ -18,6 +18,27 @@ record EventChain(int followUps, @Nullable UUID lastEventId, @Nullable Instant l
 
   static final EventChain EMPTY = new EventChain(0, null, null);
 
+  /** What the other events need to know of the payment. The time is null until there is one. */
+  record RecordedPayment(
+      @Nullable UUID eventId, @Nullable Instant at, boolean hasReceipt, boolean paidLater) {
+
+    boolean isOrdinary() {
+      return hasReceipt && !paidLater;
+    }
+
+    /**
+     * The refunds and parcels of an ordinary order follow its payment, even if the clocks of two
+     * instances differ.
+     */
+    boolean precedes(Instant time) {
+      return at != null && (!paidLater || !time.isBefore(at));
+    }
+
+    @Nullable UUID eventIdAt(Instant time) {
+      return hasReceipt && precedes(time) ? eventId : null;
+    }
+  }
+
   boolean hasFollowUps() {
     return followUps > 0;
   }
@@ -31,11 +52,13 @@ record EventChain(int followUps, @Nullable UUID lastEventId, @Nullable Instant l
     return new EventPosition(followUps + 1, paymentEventId, lastEventId, lastEventAt);
   }
 
-  /** The position of the next follow-up of an order that has an ordinary payment. */
-  EventPosition nextAfterPayment(@Nullable UUID paymentEventId, @Nullable Instant paymentAt) {
+  EventPosition nextFollowUp(RecordedPayment payment, Instant now) {
+    if (!payment.isOrdinary()) {
+      return next(payment.eventIdAt(now));
+    }
     return hasFollowUps()
-        ? new EventPosition(followUps + 2, paymentEventId, lastEventId, lastEventAt)
-        : new EventPosition(2, paymentEventId, paymentEventId, paymentAt);
+        ? new EventPosition(followUps + 2, payment.eventId(), lastEventId, lastEventAt)
+        : new EventPosition(2, payment.eventId(), payment.eventId(), payment.at());
   }
 
   EventChain withFollowUp(UUID eventId, Instant at) {

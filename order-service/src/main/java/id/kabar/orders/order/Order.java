@@ -3,7 +3,6 @@ package id.kabar.orders.order;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import id.kabar.orders.event.EventIds;
 import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderCancelled;
 import id.kabar.orders.event.OrderConfirmed;
@@ -56,7 +55,8 @@ import org.springframework.data.domain.Persistable;
  * caller holds the row lock.
  *
  * <p>{@link OrderChanges} compares its revisions, {@link AddressHistory} recognizes its addresses,
- * {@link OrderIdentity} derives its event ids, and {@link PastEvents} rebuilds what it published.
+ * {@link OrderIdentity} derives its event ids, {@link EventChain} their positions, and {@link
+ * PastEvents} rebuilds what it published.
  */
 @Entity(name = "ShopOrder")
 @Table(name = "orders")
@@ -470,34 +470,18 @@ public class Order implements Persistable<UUID> {
   }
 
   private UUID followUpEventId(String... names) {
-    return EventIds.named(
-        requireNonNullElse(confirmationEventId, requireNonNullElse(paymentEventId, id)), names);
+    return identity().followUpId(confirmationEventId, paymentEventId, names);
   }
 
   public EventPosition advance(UUID eventId, Instant now) {
-    EventPosition position =
-        hasOrdinaryPayment()
-            ? events.nextAfterPayment(paymentEventId, paymentRecordedAt())
-            : events.next(paymentEventIdAt(now));
+    EventPosition position = events.nextFollowUp(recordedPayment(), now);
     events = events.withFollowUp(eventId, now);
     return position;
   }
 
-  boolean hasOrdinaryPayment() {
-    return hasReceipt() && !isPaidLater();
-  }
-
-  public @Nullable UUID paymentEventIdAt(Instant time) {
-    return hasReceipt() && wasPaidAt(time) ? paymentEventId() : null;
-  }
-
-  /**
-   * The refunds and parcels of an ordinary order follow its payment, even if the clocks of two
-   * instances differ.
-   */
-  boolean wasPaidAt(Instant time) {
-    Instant recordedAt = paymentRecordedAt();
-    return recordedAt != null && (!isPaidLater() || !time.isBefore(recordedAt));
+  EventChain.RecordedPayment recordedPayment() {
+    Instant at = paymentRecordedAt == null ? paidAt : paymentRecordedAt;
+    return new EventChain.RecordedPayment(paymentEventId, at, hasReceipt(), isPaidLater());
   }
 
   EventChain eventChain() {
@@ -539,10 +523,6 @@ public class Order implements Persistable<UUID> {
         brand,
         receipt(),
         isExpired() ? dataExpiredAt : null);
-  }
-
-  @Nullable Instant paymentRecordedAt() {
-    return paymentRecordedAt == null ? paidAt : paymentRecordedAt;
   }
 
   /** Hibernate loads an embeddable whose columns are all null as null. */

@@ -1,5 +1,7 @@
 package id.kabar.orders.order;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.orders.event.EventIds;
 import id.kabar.orders.values.customer.EmailAddress;
 import id.kabar.orders.values.customer.ErasedAddress;
@@ -33,6 +35,11 @@ public record OrderIdentity(
                     first.mailbox(),
                     Long.toString(totalAmount),
                     currency));
+  }
+
+  /** Every other event's id derives from that of the confirmation, or else of the payment. */
+  UUID followUpId(@Nullable UUID confirmation, @Nullable UUID payment, String... names) {
+    return EventIds.named(requireNonNullElse(confirmation, requireNonNullElse(payment, id)), names);
   }
 
   /** What this order keeps of an address that it must no longer store. A digest stays as it is. */

@@ -25,13 +25,13 @@ public final class PastEvents {
 
   private final Order order;
   private final EventChain chain;
-  private final @Nullable Instant paymentRecordedAt;
+  private final EventChain.RecordedPayment payment;
   private final @Nullable Instant dataExpiredAt;
 
   private PastEvents(Order order) {
     this.order = order;
     this.chain = order.eventChain();
-    this.paymentRecordedAt = order.paymentRecordedAt();
+    this.payment = order.recordedPayment();
     this.dataExpiredAt = order.lastExpiryAt();
   }
 
@@ -44,9 +44,9 @@ public final class PastEvents {
    * not stored takes the given one.
    */
   public Optional<OrderEvent> ownEvent(UUID defaultPaymentId) {
-    if (order.hasOrdinaryPayment()) {
+    if (payment.isOrdinary()) {
       UUID eventId = requireNonNullElse(order.paymentEventId(), defaultPaymentId);
-      Instant recordedAt = requireNonNull(paymentRecordedAt);
+      Instant recordedAt = requireNonNull(payment.at());
       return Optional.of(
           new OrderPaid(eventId, snapshot(true, recordedAt), recordedAt, EventPosition.FIRST));
     }
@@ -64,9 +64,13 @@ public final class PastEvents {
             order.changes().cancellation().map(OrderChange::reportedAt).orElse(null)));
   }
 
+  public @Nullable UUID paymentEventIdAt(Instant time) {
+    return payment.eventIdAt(time);
+  }
+
   /** The order for an event of that time: without a payment that was recorded after it. */
   public OrderSnapshot snapshotAt(Instant time) {
-    return snapshot(order.wasPaidAt(time), time);
+    return snapshot(payment.precedes(time), time);
   }
 
   /** The order for a stored event of that time, after its payment or before it. */

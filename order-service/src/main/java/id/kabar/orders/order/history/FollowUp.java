@@ -4,6 +4,7 @@ import id.kabar.orders.event.EventPosition;
 import id.kabar.orders.event.OrderEvent;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.Order;
+import id.kabar.orders.order.PastEvents;
 import jakarta.persistence.Id;
 import jakarta.persistence.MappedSuperclass;
 import java.time.Instant;
@@ -49,7 +50,7 @@ abstract class FollowUp implements Persistable<UUID> {
   }
 
   EventPosition positionIn(Order order) {
-    return position(order.paymentEventIdAt(createdAt));
+    return position(PastEvents.of(order).paymentEventIdAt(createdAt));
   }
 
   EventPosition position(@Nullable UUID paymentEventId) {
