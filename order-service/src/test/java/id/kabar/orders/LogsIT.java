@@ -81,12 +81,12 @@ class LogsIT {
 
     transaction.executeWithoutResult(
         status -> {
-          outbox.append(event);
+          outbox.append(List.of(event));
           status.setRollbackOnly();
         });
     transaction.executeWithoutResult(
         _ -> {
-          outbox.append(event);
+          outbox.append(List.of(event));
           assertThat(output).doesNotContain(id.toString());
         });
 

@@ -15,6 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.support.SqlBinaryValue;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -53,50 +56,68 @@ public class Attachments {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record ShortMessage(UUID eventId, MessageForm form, byte[] content) {}
 
+  /** A new event, and what is stored beside it. */
+  public record EventWithFiles(Outbox.Event event, @Nullable NewAttachments files) {}
+
   private final JdbcClient jdbc;
+  private final NamedParameterJdbcTemplate batches;
   private final AttachmentSettings settings;
 
-  Attachments(JdbcClient jdbc, AttachmentSettings settings) {
+  Attachments(JdbcClient jdbc, NamedParameterJdbcTemplate batches, AttachmentSettings settings) {
     this.jdbc = jdbc;
+    this.batches = batches;
     this.settings = settings;
   }
 
   /**
-   * Stores the files of an event, and returns the event with their summary. Without files, it runs
-   * no statement.
+   * Stores the files of events as one batch, and returns each event with its summary. Without
+   * files, it runs no statement.
    */
   @Transactional(propagation = Propagation.MANDATORY)
-  public Outbox.Event store(Outbox.Event event, @Nullable NewAttachments attachments) {
-    if (attachments == null) {
-      return event;
+  public List<Outbox.Event> store(List<EventWithFiles> events) {
+    List<SqlParameterSource> batch = new ArrayList<>();
+    List<Outbox.Event> summarized = new ArrayList<>();
+    for (EventWithFiles it : events) {
+      summarized.add(it.files() == null ? it.event() : addTo(batch, it.event(), it.files()));
     }
+    batches.batchUpdate(AttachmentSql.STORE, batch.toArray(SqlParameterSource[]::new));
+    return summarized;
+  }
+
+  private static Outbox.Event addTo(
+      List<SqlParameterSource> batch, Outbox.Event event, NewAttachments attachments) {
     List<Summary> stored = new ArrayList<>();
     for (NewAttachment file : attachments.files()) {
-      stored.add(store(event, stored.size(), file, false));
+      stored.add(addTo(batch, event, stored.size(), file, false));
     }
     NewAttachments.Message message = attachments.message();
     if (message != null) {
-      stored.add(store(event, message.form().position, message.asFile(), message.bulk()));
+      stored.add(addTo(batch, event, message.form().position, message.asFile(), message.bulk()));
     }
     return withSummary(event, stored);
   }
 
-  private Summary store(Outbox.Event event, int position, NewAttachment file, boolean bulk) {
+  private static Summary addTo(
+      List<SqlParameterSource> batch,
+      Outbox.Event event,
+      int position,
+      NewAttachment file,
+      boolean bulk) {
     int size = file.content().length;
-    jdbc.sql(AttachmentSql.STORE)
-        .param("eventId", event.id())
-        .param("position", position)
-        .param("contentId", file.contentId())
-        .param("aggregateId", event.aggregateId())
-        .param("name", file.name())
-        .param("contentType", file.contentType())
-        .param("bulk", bulk)
-        // As a stream, because the driver copies an array.
-        .param(
-            "content",
-            new SqlBinaryValue(new ByteArrayInputStream(file.content()), size),
-            Types.BINARY)
-        .update();
+    batch.add(
+        new MapSqlParameterSource()
+            .addValue("eventId", event.id())
+            .addValue("position", position)
+            .addValue("contentId", file.contentId(), Types.VARCHAR)
+            .addValue("aggregateId", event.aggregateId())
+            .addValue("name", file.name())
+            .addValue("contentType", file.contentType())
+            .addValue("bulk", bulk)
+            // As a stream, because the driver copies an array.
+            .addValue(
+                "content",
+                new SqlBinaryValue(new ByteArrayInputStream(file.content()), size),
+                Types.BINARY));
     return new Summary(position, size, true, file.contentId(), bulk);
   }
 

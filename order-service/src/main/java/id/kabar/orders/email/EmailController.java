@@ -84,8 +84,7 @@ class EmailController {
           @Nullable List<InvalidField> warnings) {
     Recorded<AcceptedEmail> email =
         requested.request(request, Origin.Http.REQUEST, requireNonNullElse(warnings, List.of()));
-    rejected.accepted(
-        Report.ofEmail(request.kindName(), request.key(), request.orderNumber()), email.created());
+    rejected.accepted(request.toReport(), email.created());
     return RecordedResponse.of(email)
         .location(URI.create("/emails/" + email.value().id()))
         .body(email.value());

@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Transactional;
 interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource {
 
   /**
-   * The result of {@link #lockKey}.
+   * The result of {@link #lockKeys} for one key.
    *
    * @param namespace from which ids are derived
    * @param taken whether an email has this kind and key
@@ -30,9 +30,9 @@ interface EmailRequests extends Repository<EmailRequest, UUID>, OrderEventSource
 
   EmailRequest save(EmailRequest email);
 
-  /** Serializes the transactions that may create this email. */
-  @NativeQuery(EmailSql.LOCK_KEY)
-  LockedKey lockKey(String kind, String key);
+  /** Serializes the transactions that may create these emails. Returns them in the given order. */
+  @NativeQuery(EmailSql.LOCK_KEYS)
+  List<LockedKey> lockKeys(String[] kinds, String[] keys);
 
   Optional<EmailRequest> findByKindAndKey(String kind, String key);
 

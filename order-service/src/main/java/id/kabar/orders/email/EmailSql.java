@@ -5,7 +5,16 @@ import id.kabar.orders.values.customer.CustomerSql;
 /** The statements of {@link EmailRequests} and {@link DataExpiry}. */
 final class EmailSql {
 
-  static final String LOCK_KEY = "select namespace, taken from lock_email_key(:kind, :key)";
+  /** All transactions lock their keys in the same order, so they cannot deadlock on them. */
+  static final String LOCK_KEYS =
+      """
+      select namespace, taken
+      from (select *
+            from unnest(cast(:kinds as text[]), cast(:keys as text[])) with ordinality given (kind, key, position)
+            order by kind, key) sorted,
+           lock_email_key(kind, key)
+      order by position
+      """;
 
   static final String OF_ORDER_WITHOUT_DATA =
       """

@@ -19,9 +19,11 @@ import id.kabar.orders.order.OrderStatus;
 import id.kabar.orders.order.Recorded;
 import id.kabar.orders.order.VisibleOrders;
 import id.kabar.orders.order.history.EventPublisher;
+import id.kabar.orders.order.history.EventPublisher.NewEvent;
 import id.kabar.orders.order.history.OrderEvents;
 import id.kabar.orders.order.request.Warnings;
 import id.kabar.orders.values.customer.EmailAddress;
+import jakarta.persistence.EntityManager;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -38,7 +41,7 @@ import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Records an email, its files and its event once per kind and key, in one transaction.
+ * Records emails, their files and their events once per kind and key, in one transaction.
  *
  * <p>A rejection precedes any change and does not roll back: under an Idempotency-Key, the
  * surrounding transaction stores it as the response.
@@ -70,7 +73,15 @@ public class RequestedEmails {
   private static final String UNCHANGED =
       "must be the same as in the first request with this kind and key; nothing was changed or sent again, so use a new key for another email";
 
+  /**
+   * A valid request for an email.
+   *
+   * @param repairs the response lists them before its own warnings
+   */
+  public record Request(SendEmail email, Origin origin, List<InvalidField> repairs) {}
+
   private final EmailRequests emails;
+  private final EntityManager entities;
   private final VisibleOrders orders;
   private final OrderEvents events;
   private final EventPublisher publisher;
@@ -81,6 +92,7 @@ public class RequestedEmails {
 
   RequestedEmails(
       EmailRequests emails,
+      EntityManager entities,
       VisibleOrders orders,
       OrderEvents events,
       EventPublisher publisher,
@@ -89,6 +101,7 @@ public class RequestedEmails {
       RepeatedChanges repeatedChanges,
       Clock clock) {
     this.emails = emails;
+    this.entities = entities;
     this.orders = orders;
     this.events = events;
     this.publisher = publisher;
@@ -98,29 +111,59 @@ public class RequestedEmails {
     this.clock = clock;
   }
 
-  /** Also records when a row with a secret must lose its payload. */
-  public Recorded<AcceptedEmail> requestByRow(SendEmail request, RowOrigin row) {
-    Recorded<AcceptedEmail> email = request(request, row, List.of());
-    if (request.isSecret()) {
-      emails.addSecretRow(row.key().stored(), secretExpiry(request, row, clock.instant()));
-    }
-    return email.withEvent(email.value().eventId());
+  /** Records one email. */
+  public Recorded<AcceptedEmail> request(
+      SendEmail email, Origin origin, List<InvalidField> repairs) {
+    return requestAll(List.of(new Request(email, origin, repairs))).getFirst();
   }
 
-  /** The response lists the given repairs before its own warnings. */
-  Recorded<AcceptedEmail> request(SendEmail request, Origin origin, List<InvalidField> repairs) {
-    EmailRequests.LockedKey key = emails.lockKey(request.kindName(), request.key());
+  /**
+   * Returns the results in the order of the requests, whose keys must differ. The inserts are
+   * batches. If one of several requests is rejected, the caller must roll back.
+   */
+  public List<Recorded<AcceptedEmail>> requestAll(List<Request> requests) {
+    List<EmailRequests.LockedKey> keys =
+        emails.lockKeys(
+            requests.stream().map(it -> it.email().kindName()).toArray(String[]::new),
+            requests.stream().map(it -> it.email().key()).toArray(String[]::new));
+    entities.unwrap(Session.class).setJdbcBatchSize(requests.size());
+    List<Recorded<AcceptedEmail>> results = new ArrayList<>();
+    List<NewEvent> newEvents = new ArrayList<>();
+    for (int i = 0; i < requests.size(); i++) {
+      results.add(createOrRepeat(requests.get(i), keys.get(i), newEvents));
+    }
+    publisher.append(newEvents);
+    requests.forEach(this::expireIfSecretRow);
+    return results;
+  }
+
+  private Recorded<AcceptedEmail> createOrRepeat(
+      Request given, EmailRequests.LockedKey key, List<NewEvent> newEvents) {
+    SendEmail request = given.email();
     UUID namespace = key.namespace();
-    List<InvalidField> warnings = new ArrayList<>(repairs);
+    List<InvalidField> warnings = new ArrayList<>(given.repairs());
     Optional<EmailRequest> stored =
         key.taken() ? emails.findByKindAndKey(request.kindName(), request.key()) : Optional.empty();
-    return stored
-        .map(earlier -> repeat(earlier, request, namespace, warnings))
-        .orElseGet(() -> new Recorded<>(create(request, origin, namespace, warnings), true));
+    Recorded<AcceptedEmail> result =
+        stored.isPresent()
+            ? repeat(stored.get(), request, namespace, warnings)
+            : new Recorded<>(create(request, given.origin(), namespace, warnings, newEvents), true);
+    return result.withEvent(result.value().eventId());
+  }
+
+  /** Records when a row with a secret must lose its payload. */
+  private void expireIfSecretRow(Request request) {
+    if (request.email().isSecret() && request.origin() instanceof RowOrigin row) {
+      emails.addSecretRow(row.key().stored(), secretExpiry(request.email(), row, clock.instant()));
+    }
   }
 
   private AcceptedEmail create(
-      SendEmail request, Origin origin, UUID namespace, List<InvalidField> warnings) {
+      SendEmail request,
+      Origin origin,
+      UUID namespace,
+      List<InvalidField> warnings,
+      List<NewEvent> newEvents) {
     Order order =
         request.orderNumber() == null
             ? null
@@ -154,14 +197,15 @@ public class RequestedEmails {
       warnings.add(EXPIRED);
     }
     emails.save(email);
-    publisher.append(
-        email.toEvent(order),
-        origin,
-        (email.isErased(order) || (request.isSecret() && expired))
-            ? null
-            : request.content(
-                settings.showPrivateSubjects(),
-                erasedFrom(order).or(it -> email.wasReaddressedFrom(it, request, namespace))));
+    newEvents.add(
+        new NewEvent(
+            email.toEvent(order),
+            origin,
+            (email.isErased(order) || (request.isSecret() && expired))
+                ? null
+                : request.content(
+                    settings.showPrivateSubjects(),
+                    erasedFrom(order).or(it -> email.wasReaddressedFrom(it, request, namespace)))));
     return AcceptedEmail.of(email, order, warnings);
   }
 

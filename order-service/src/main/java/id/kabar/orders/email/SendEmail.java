@@ -8,6 +8,7 @@ import id.kabar.orders.api.MayBeFuture;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.MessageForm;
 import id.kabar.orders.attachment.NewAttachments;
+import id.kabar.orders.intake.rejection.Report;
 import id.kabar.orders.values.customer.CustomerLocale;
 import id.kabar.orders.values.customer.EmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -136,6 +137,16 @@ public record SendEmail(
     if (message != null && data != null) {
       fields.warn("data", "was dropped: a message is sent as it is, without a template");
     }
+  }
+
+  /** Whether it is neither part of an order nor secret. */
+  public boolean canJoinGroup() {
+    return orderNumber == null && !isSecret();
+  }
+
+  /** What identifies this email among the reports. */
+  public Report toReport() {
+    return Report.ofEmail(kindName(), key, orderNumber);
   }
 
   String kindName() {

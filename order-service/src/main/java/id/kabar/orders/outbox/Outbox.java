@@ -8,10 +8,13 @@ import io.micrometer.tracing.Span;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -58,7 +61,7 @@ public class Outbox {
     }
   }
 
-  private final JdbcClient jdbc;
+  private final NamedParameterJdbcTemplate jdbc;
   private final JsonMapper json;
   private final WakeUpNotifier wakeUps;
   private final Tracer tracer;
@@ -67,7 +70,7 @@ public class Outbox {
   private final OutboxSettings settings;
 
   Outbox(
-      JdbcClient jdbc,
+      NamedParameterJdbcTemplate jdbc,
       JsonMapper json,
       WakeUpNotifier wakeUps,
       Tracer tracer,
@@ -84,36 +87,45 @@ public class Outbox {
   }
 
   /**
-   * Inserts the event in the caller's transaction, with the current trace in its {@code
-   * traceparent} header. The relays can publish it only after that transaction commits.
+   * Inserts the events in the caller's transaction, in this order and as one batch. Each has the
+   * current trace in its {@code traceparent} header. The relays can publish them only after that
+   * transaction commits.
    *
-   * @throws EventTooLarge if its payload and headers together exceed {@code outbox.max-payload}
+   * @throws EventTooLarge if a payload and its headers together exceed {@code outbox.max-payload}
    * @throws org.springframework.transaction.IllegalTransactionStateException if no transaction is
    *     active, because the event must commit together with the change that it describes
    */
   @Transactional(propagation = Propagation.MANDATORY)
-  public void append(Event event) {
-    String headers = json.writeValueAsString(withTrace(event.headers()));
-    requireRoomFor((long) event.payload().getBytes(UTF_8).length + headers.getBytes(UTF_8).length);
-    jdbc.sql(OutboxSql.APPEND)
-        .param("id", event.id())
-        .param("aggregateType", event.aggregateType())
-        .param("aggregateId", event.aggregateId())
-        .param("type", event.type())
-        .param("payload", event.payload())
-        .param("headers", headers)
-        .update();
+  public void append(List<Event> events) {
+    if (events.isEmpty()) {
+      return;
+    }
+    jdbc.batchUpdate(
+        OutboxSql.APPEND, events.stream().map(this::rowOf).toArray(SqlParameterSource[]::new));
     if (Story.isEnabled()) {
-      Story.log(event.aggregateId(), event.id(), "Recorded " + event.type() + " in the outbox");
+      events.forEach(
+          it -> Story.log(it.aggregateId(), it.id(), "Recorded " + it.type() + " in the outbox"));
     }
     TransactionSynchronizationManager.registerSynchronization(
         new TransactionSynchronization() {
           @Override
           public void afterCommit() {
             wakeUps.committed();
-            metrics.counter("outbox.appended", "type", event.type()).increment();
+            events.forEach(it -> metrics.counter("outbox.appended", "type", it.type()).increment());
           }
         });
+  }
+
+  private SqlParameterSource rowOf(Event event) {
+    String headers = json.writeValueAsString(withTrace(event.headers()));
+    requireRoomFor((long) event.payload().getBytes(UTF_8).length + headers.getBytes(UTF_8).length);
+    return new MapSqlParameterSource()
+        .addValue("id", event.id())
+        .addValue("aggregateType", event.aggregateType())
+        .addValue("aggregateId", event.aggregateId())
+        .addValue("type", event.type())
+        .addValue("payload", event.payload())
+        .addValue("headers", headers);
   }
 
   /** Writers that wait for a core count as busy connections, so that the relays' batches grow. */

@@ -173,7 +173,11 @@ public class RowOutcomes {
     String key = new RowKey(row.id(), row.createdMs()).stored();
     words(List.of(row), ATTENTION)
         .forEach(
-            it -> jdbc.sql(RowOutcomeSql.ADD_ROW).params(UUID.fromString(it[1]), key).update());
+            it ->
+                jdbc.sql(RowOutcomeSql.ADD_ROWS)
+                    .param(new String[] {it[1]})
+                    .param(new String[] {key})
+                    .update());
   }
 
   private static Stream<String[]> words(List<Cell> rows, String pattern) {

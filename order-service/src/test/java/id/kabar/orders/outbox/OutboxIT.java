@@ -35,7 +35,7 @@ class OutboxIT {
   @Test
   void appendingWithoutATransactionIsAnError() {
     assertThatExceptionOfType(IllegalTransactionStateException.class)
-        .isThrownBy(() -> outbox.append(shipped("{}")));
+        .isThrownBy(() -> outbox.append(List.of(shipped("{}"))));
     assertThat(shop.eventsOf(parcel)).isZero();
   }
 
@@ -84,7 +84,7 @@ class OutboxIT {
   }
 
   private void append(Outbox.Event event) {
-    inTransaction().executeWithoutResult(transaction -> outbox.append(event));
+    inTransaction().executeWithoutResult(transaction -> outbox.append(List.of(event)));
   }
 
   private List<String> stored() {

@@ -6,9 +6,10 @@ public final class RowOutcomeSql {
   public static final int BATCH = 500;
 
   /** The limit is for a shop that repeats a report periodically. */
-  public static final String ADD_ROW =
+  public static final String ADD_ROWS =
       """
-      insert into row_outcome as o (event_id, row_keys) values (?, array[cast(? as text)])
+      insert into row_outcome as o (event_id, row_keys)
+      select id, array[key] from unnest(cast(? as uuid[]), cast(? as text[])) given (id, key) order by 1
       on conflict (event_id) do update
       set row_keys = (excluded.row_keys || array_remove(o.row_keys, excluded.row_keys[1]))[1:100],
           due = o.outcome is not null, attention_due = o.outcome is null and o.attention is not null,

@@ -114,18 +114,23 @@ final class RejectedReportSql {
    * of the email that holds the key. A new email also resolves a report with an invalid part: an
    * unreadable kind matches any kind, one with spaces or dots matches the kind with the same
    * letters, and an unreadable key matches any key of its order.
+   *
+   * <p>Here and in {@link #RELEASE_ROWS}, a subquery hides the length of an array. PostgreSQL would
+   * otherwise plan the statement again for each single report.
    */
-  static final String RESOLVE_EMAIL =
+  static final String RESOLVE_EMAILS =
       """
       delete from rejected_report
-      where kind = :kind
-        and ((reference = :reference and not problem::jsonb @> '{"status": 409}')
-          or (:created
-            and (coalesce(split_part(reference, '/', 1), '') in ('', split_part(:reference, '/', 1))
+      using unnest((select cast(:names as text[])), (select cast(:numbers as text[])), (select cast(:created as boolean[])))
+        accepted (name, number, created)
+      where kind = 'email'
+        and ((reference = name and not problem::jsonb @> '{"status": 409}')
+          or (created
+            and (coalesce(split_part(reference, '/', 1), '') in ('', split_part(name, '/', 1))
               or (reference ~ '^[^/]*[ .]'
-                and translate(split_part(reference, '/', 1), ' ._-', '') = translate(split_part(:reference, '/', 1), '_-', '')))
-            and (substring(reference from '/.*') = substring(:reference from '/.*')
-              or (coalesce(reference, '') !~ '/.' and order_number = cast(:number as text)))))
+                and translate(split_part(reference, '/', 1), ' ._-', '') = translate(split_part(name, '/', 1), '_-', '')))
+            and (substring(reference from '/.*') = substring(name from '/.*')
+              or (coalesce(reference, '') !~ '/.' and order_number = number))))
       """;
 
   static final String DISPUTES =
@@ -153,16 +158,17 @@ final class RejectedReportSql {
       """
           + NAMES_ANOTHER_CUSTOMER;
 
-  /** Takes a row's attempts out of its reports, and deletes a report that has no others. */
-  static final String RELEASE_ROW =
+  /** Takes the rows' attempts out of their reports, and deletes a report that has no others. */
+  static final String RELEASE_ROWS =
       """
       with released as (
         delete from rejected_row
-        where row_key = :row and report_id is distinct from cast(:except as bigint)
+        where row_key = any(cast((select :rows) as text[])) and report_id is distinct from cast(:except as bigint)
         returning report_id, attempts
       )
       merge into rejected_report r
-      using released on r.id = released.report_id
+      using (select report_id, sum(attempts) as attempts from released group by report_id) released
+        on r.id = released.report_id
       when matched and r.attempts <= released.attempts then delete
       when matched then update set attempts = r.attempts - released.attempts
       """;

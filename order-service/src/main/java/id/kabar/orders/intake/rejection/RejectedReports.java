@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,14 @@ public class RejectedReports {
    * @param dispute whether it is an order or payment whose number belongs to another customer
    */
   public record Added(long id, String error, boolean dispute) {}
+
+  /**
+   * An accepted report.
+   *
+   * @param created false if it repeated an earlier report
+   * @param rowKey null for a request
+   */
+  public record Accepted(Report report, boolean created, @Nullable RowKey rowKey) {}
 
   private final JdbcClient jdbc;
   private volatile double sampledCount = Double.NaN;
@@ -107,24 +116,32 @@ public class RejectedReports {
     return added;
   }
 
-  /**
-   * Closes the rejections that an accepted report resolves.
-   *
-   * @param created false if it repeated an earlier report
-   * @param rowKey null for a request
-   */
-  public void resolve(Report accepted, boolean created, @Nullable RowKey rowKey) {
-    String ofOrder =
-        accepted.orderId() == null
+  /** Closes the rejections that one report of an order, or any number of emails, resolve. */
+  public void resolve(List<Accepted> accepted) {
+    List<RowKey> rows = accepted.stream().map(Accepted::rowKey).filter(Objects::nonNull).toList();
+    // One round trip, because every accepted row runs both statements.
+    String release = rows.isEmpty() ? "" : RejectedReportSql.RELEASE_ROWS + ";";
+    JdbcClient.StatementSpec statement =
+        accepted.getFirst().report().isEmail()
+            ? resolvingEmails(release, accepted)
+            : resolvingOrder(release, accepted.getFirst());
+    statement.param("rows", RowKey.storedArray(rows)).param("except", null).update();
+  }
+
+  private JdbcClient.StatementSpec resolvingEmails(String before, List<Accepted> emails) {
+    List<Report> reports = emails.stream().map(Accepted::report).toList();
+    return jdbc.sql(before + RejectedReportSql.RESOLVE_EMAILS)
+        .param("names", reports.stream().map(Report::reference).toArray(String[]::new))
+        .param("numbers", reports.stream().map(Report::orderNumber).toArray(String[]::new))
+        .param("created", emails.stream().map(Accepted::created).toArray(Boolean[]::new));
+  }
+
+  private JdbcClient.StatementSpec resolvingOrder(String before, Accepted accepted) {
+    String sql =
+        accepted.report().orderId() == null
             ? RejectedReportSql.RESOLVE_BY_NUMBER
             : RejectedReportSql.RESOLVE_BY_ID;
-    String sql = accepted.isEmail() ? RejectedReportSql.RESOLVE_EMAIL : ofOrder;
-    // One round trip, because every accepted row runs both statements.
-    statement(rowKey == null ? sql : RejectedReportSql.RELEASE_ROW + ";" + sql, accepted)
-        .param("created", created)
-        .param("row", rowKey == null ? null : rowKey.stored())
-        .param("except", null)
-        .update();
+    return statement(before + sql, accepted.report()).param("created", accepted.created());
   }
 
   /** A report that other rows or requests share stays open for them. */
@@ -133,8 +150,8 @@ public class RejectedReports {
   }
 
   private void release(RowKey rowKey, @Nullable Long exceptReport) {
-    jdbc.sql(RejectedReportSql.RELEASE_ROW)
-        .param("row", rowKey.stored())
+    jdbc.sql(RejectedReportSql.RELEASE_ROWS)
+        .param("rows", RowKey.storedArray(List.of(rowKey)))
         .param("except", exceptReport)
         .update();
   }

@@ -63,7 +63,7 @@ public class RejectedRequests implements RejectionListener {
 
   /** Closes the rejections that this request resolves. */
   public void accepted(Report report, boolean created) {
-    forTheShop(() -> reports.resolve(report, created, null));
+    forTheShop(() -> reports.resolve(List.of(new RejectedReports.Accepted(report, created, null))));
   }
 
   @Override

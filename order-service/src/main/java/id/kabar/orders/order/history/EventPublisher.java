@@ -1,6 +1,7 @@
 package id.kabar.orders.order.history;
 
 import id.kabar.orders.attachment.Attachments;
+import id.kabar.orders.attachment.Attachments.EventWithFiles;
 import id.kabar.orders.attachment.NewAttachments;
 import id.kabar.orders.event.Event;
 import id.kabar.orders.intake.origin.Origin;
@@ -9,6 +10,7 @@ import id.kabar.orders.order.Recorded;
 import id.kabar.orders.outbox.Outbox;
 import id.kabar.orders.values.customer.EmailAddress;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -20,6 +22,9 @@ public class EventPublisher {
 
   /** An upper bound for everything in an event except items and data. */
   private static final int OTHER_FIELDS_BYTES = 16 * 1024;
+
+  /** An event that the caller has stored, with its files. */
+  public record NewEvent(Event event, Origin origin, @Nullable NewAttachments files) {}
 
   private final Attachments attachments;
   private final Outbox outbox;
@@ -43,14 +48,19 @@ public class EventPublisher {
     Event.types().forEach(type -> meters.counter("outbox.appended", "type", type));
   }
 
-  /** Publishes an event that the caller has stored, and stores its files. */
-  public void append(Event event, Origin origin, @Nullable NewAttachments files) {
+  /** Publishes the events in this order, and stores their files. */
+  public void append(List<NewEvent> events) {
+    outbox.append(attachments.store(events.stream().map(this::prepare).toList()));
+  }
+
+  private EventWithFiles prepare(NewEvent given) {
+    Event event = given.event();
     if (event.addressee().customerEmail().equals(EmailAddress.EXPIRED)) {
       throw new CustomerDataExpired(event);
     }
-    outbox.append(
-        recovery.withOrigin(
-            attachments.store(event.toOutboxEvent(json, settings.addresses()), files), origin));
+    return new EventWithFiles(
+        recovery.withOrigin(event.toOutboxEvent(json, settings.addresses()), given.origin()),
+        given.files());
   }
 
   /** A stored event as it would be published now. */

@@ -76,7 +76,10 @@ public class OrderEvents {
   /** An erased order takes no files, because a second erasure could not find them. */
   void publish(Order order, OrderEvent event, Submission report) {
     followUps.save(order, event);
-    publisher.append(event, report.origin(), order.isErased() ? null : report.files());
+    publisher.append(
+        List.of(
+            new EventPublisher.NewEvent(
+                event, report.origin(), order.isErased() ? null : report.files())));
   }
 
   /** The result of a request, with a warning if its files do not go with that event's email. */

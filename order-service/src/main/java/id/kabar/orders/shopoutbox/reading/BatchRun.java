@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.reading;
 
+import id.kabar.orders.intake.origin.RowKey;
 import id.kabar.orders.intake.origin.RowOrigin;
 import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.shopoutbox.connection.Fault;
@@ -16,29 +17,40 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies a batch: its orders concurrently, and the rows of each order one after the other. */
+/**
+ * Applies a batch: its orders concurrently, and the rows of each order one after the other. New
+ * emails without an order form groups, each of which is one transaction.
+ */
 final class BatchRun {
 
   private static final Logger log = LoggerFactory.getLogger(BatchRun.class);
 
-  /** No row is started after this time, because the shop's schema changes wait for the batch. */
-  private static final Duration BUDGET = Duration.ofSeconds(2);
+  /** No row or group is started after this time, because the shop's schema changes wait. */
+  static final Duration BUDGET = Duration.ofSeconds(2);
 
   /** Then running rows are interrupted, well before the shop's database ends the session. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final int GROUP_ROWS = 40;
+
+  /** For the groups of all workers together. A parsed payload can take 30 times its size. */
+  private static final int GROUPED_BYTES = 1536 * 1024;
 
   /**
    * @param marks a row without one stays as it is, for the next batch
@@ -58,7 +70,7 @@ final class BatchRun {
   private final Map<String, List<RelatedRow>> corrections;
   private final boolean tableHasAllReports;
   private final long shopClockAhead;
-  private final long deadline = System.nanoTime() + BUDGET.toNanos();
+  private final long start = System.nanoTime();
   private final Map<Long, Mark> marks = new ConcurrentHashMap<>();
   private volatile @Nullable String outage;
 
@@ -80,7 +92,7 @@ final class BatchRun {
     try (ExecutorService threads =
         Executors.newFixedThreadPool(workers, Thread.ofVirtual().factory())) {
       threads.invokeAll(
-          tasks(sequences).map(Executors::callable).toList(),
+          tasks(sequences, GROUPED_BYTES / workers).stream().map(Executors::callable).toList(),
           TIMEOUT.toMillis(),
           TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -91,20 +103,77 @@ final class BatchRun {
 
   /**
    * The orders with large rows share one task, which bounds memory and leaves workers for the rest.
+   * A group takes the turn of its first row.
    */
-  private Stream<Runnable> tasks(List<Claim.Sequence> sequences) {
-    Runnable large =
-        () -> sequences.stream().filter(Claim.Sequence::hasLargeRow).forEach(this::apply);
-    return Stream.concat(
-        Stream.of(large),
-        sequences.stream()
-            .filter(sequence -> !sequence.hasLargeRow())
-            .<Runnable>map(sequence -> () -> apply(sequence)));
+  private List<Runnable> tasks(List<Claim.Sequence> sequences, int groupBytes) {
+    List<Runnable> tasks = new ArrayList<>();
+    tasks.add(() -> sequences.stream().filter(Claim.Sequence::hasLargeRow).forEach(this::apply));
+    List<Row> group = new ArrayList<>();
+    for (Claim.Sequence sequence : sequences) {
+      Row row = sequence.rows().getFirst();
+      if (row.canJoinGroup()) {
+        if (group.size() == GROUP_ROWS
+            || group.stream().mapToLong(Row::size).sum() + row.size() > groupBytes) {
+          group = new ArrayList<>();
+        }
+        if (group.isEmpty()) {
+          List<Row> members = group;
+          tasks.add(() -> applyGroup(members));
+        }
+        group.add(row);
+      } else if (!sequence.hasLargeRow()) {
+        tasks.add(() -> apply(sequence));
+      }
+    }
+    return tasks;
+  }
+
+  /**
+   * The rows that a group has not committed are tried singly, even beyond the budget. If they
+   * stayed as they are, a group that fails slowly would form again in every batch.
+   */
+  private void applyGroup(List<Row> group) {
+    if (!isWithin(BUDGET)) {
+      return;
+    }
+    Map<RowKey, Outcome> committed = group.size() > 1 ? attemptTogether(group) : Map.of();
+    for (Row row : group) {
+      Outcome outcome = committed.get(row.key());
+      if (outcome != null) {
+        mark(markFor(row, null, outcome));
+      } else if (isWithin(TIMEOUT)) {
+        attempt(row, List.of(row), false);
+      } else {
+        mark(clock.postpone(row, "Kabar's database is slow. Kabar retries automatically."));
+      }
+    }
+  }
+
+  private Map<RowKey, Outcome> attemptTogether(List<Row> group) {
+    try {
+      SequencedMap<RowOrigin, byte[]> payloads = new LinkedHashMap<>();
+      for (Row row : group) {
+        Optional.ofNullable(row.payload())
+            .map(Supplier::get)
+            .ifPresent(payload -> payloads.put(originOf(row), payload));
+      }
+      return reports.applyGroup(payloads);
+    } catch (RuntimeException | Error failure) {
+      log.info(
+          "A group of {} rows of the shop's outbox failed with {}; applying them singly",
+          group.size(),
+          failure.getClass().getName());
+      return Map.of();
+    }
+  }
+
+  private boolean isWithin(Duration time) {
+    return System.nanoTime() - start < time.toNanos();
   }
 
   private void apply(Claim.Sequence sequence) {
     List<Row> pending = new ArrayList<>(sequence.rows());
-    while (!pending.isEmpty() && System.nanoTime() - deadline < 0) {
+    while (!pending.isEmpty() && isWithin(BUDGET)) {
       Row row = pending.getFirst();
       Optional<Row> awaited = pending.stream().skip(1).filter(Row::isOrderOrPayment).findFirst();
       Result result = attempt(row, pending, awaited.isPresent() || !sequence.complete());

@@ -145,11 +145,12 @@ final class WaitingRows {
           byte[] start = Payload.startIn(result);
           boolean whole = start == null || start.length < bytes;
           loadedBytes += start != null && whole ? start.length : 0;
-          boolean large = result.getLong("size") > reports.maxBytesWithoutFiles() / LARGE_SHARE;
+          long size = result.getLong("size");
+          boolean large = size > reports.maxBytesWithoutFiles() / LARGE_SHARE;
           if (!large) {
-            sizes.accept(result.getLong("size"));
+            sizes.accept(size);
           }
-          Row row = Row.decode(result, large, whole ? () -> start : () -> payload(id));
+          Row row = Row.decode(result, size, large, whole ? () -> start : () -> payload(id));
           if (bytes > 0 && start != null && start.length == bytes) {
             String orderNumber = orderNumberIn(start, id);
             if (orderNumber == null) {
@@ -167,7 +168,7 @@ final class WaitingRows {
         shop.sql(ShopOutboxSql.READ_LARGE).param("ids", ids),
         (result, _) -> {
           long id = result.getLong("id");
-          return Row.decode(result, true, () -> payload(id));
+          return Row.decode(result, 0, true, () -> payload(id));
         });
   }
 

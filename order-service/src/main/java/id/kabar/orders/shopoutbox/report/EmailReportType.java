@@ -2,6 +2,7 @@ package id.kabar.orders.shopoutbox.report;
 
 import id.kabar.orders.email.RequestedEmails;
 import id.kabar.orders.email.SendEmail;
+import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -19,7 +20,7 @@ class EmailReportType {
           if (body.orderNumber() != null) { // it shows the order's data to any recipient
             disputes.requireNone(body.orderNumber());
           }
-          return emails.requestByRow(body, row);
+          return emails.request(body, row, List.of());
         });
   }
 }

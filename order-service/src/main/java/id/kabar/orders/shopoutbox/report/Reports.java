@@ -1,5 +1,6 @@
 package id.kabar.orders.shopoutbox.report;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.orders.api.InvalidField;
@@ -8,6 +9,8 @@ import id.kabar.orders.api.JsonBodies;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.ProblemMapper;
 import id.kabar.orders.api.TypedText;
+import id.kabar.orders.email.RequestedEmails;
+import id.kabar.orders.email.SendEmail;
 import id.kabar.orders.intake.origin.RowKey;
 import id.kabar.orders.intake.origin.RowOrigin;
 import id.kabar.orders.intake.recovery.RowOutcomeSql;
@@ -21,17 +24,24 @@ import id.kabar.orders.values.customer.CustomerSql;
 import id.kabar.orders.values.customer.ErasedAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ProblemDetail;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.ErrorResponse;
+import org.springframework.web.ErrorResponseException;
 
 /**
  * Applies a row of the shop's outbox as the API would apply the request. A row may be applied any
@@ -55,7 +65,11 @@ public class Reports {
   /** The rows of other orders wait for the end of their batch. */
   private static final String LIMIT_LOCK_WAIT = "set local lock_timeout = '500ms'";
 
+  /** A row with a valid payload. */
+  private record Valid<T>(RowOrigin row, JsonBodies.Body<T> body, Report report) {}
+
   private final Map<String, ReportType<?>> types = new TreeMap<>();
+  private final RequestedEmails emails;
   private final ProblemMapper problems;
   private final JsonBodies bodies;
   private final RejectedReports rejected;
@@ -65,6 +79,7 @@ public class Reports {
 
   Reports(
       List<ReportType<?>> types,
+      RequestedEmails emails,
       ProblemMapper problems,
       JsonBodies bodies,
       RejectedReports rejected,
@@ -72,6 +87,7 @@ public class Reports {
       TransactionTemplate transaction,
       JdbcClient jdbc) {
     types.forEach(type -> this.types.put(type.name(), type));
+    this.emails = emails;
     this.problems = problems;
     this.bodies = bodies;
     this.rejected = rejected;
@@ -109,6 +125,37 @@ public class Reports {
       return wait.isPositive() && failure instanceof OrderRejection rejection && rejection.isEarly()
           ? new Outcome.Early(EARLY)
           : reject(reportOf(name, body, related), problem, row);
+    }
+  }
+
+  /**
+   * Commits rows of the type email in one transaction, in the given order, or throws and commits
+   * none. It leaves out the rows that need {@link #apply}: invalid, secret and readdressed ones,
+   * those of an order, and those that repeat the key of an earlier one.
+   *
+   * @return the outcomes of the committed rows
+   */
+  public Map<RowKey, Outcome> applyGroup(SequencedMap<RowOrigin, byte[]> payloads) {
+    Map<Report, Valid<SendEmail>> byKey = new LinkedHashMap<>();
+    payloads.forEach(
+        (row, json) -> readForGroup(row, json).ifPresent(it -> byKey.putIfAbsent(it.report(), it)));
+    List<Valid<SendEmail>> group = List.copyOf(byKey.values());
+    List<RequestedEmails.Request> requests =
+        group.stream()
+            .map(it -> new RequestedEmails.Request(it.body().request(), it.row(), List.of()))
+            .toList();
+    return group.isEmpty()
+        ? Map.of()
+        : inTransaction(() -> recordAccepted(group, emails.requestAll(requests)));
+  }
+
+  private Optional<Valid<SendEmail>> readForGroup(RowOrigin row, byte[] json) {
+    try {
+      return Optional.of(bodies.read(json, SendEmail.class))
+          .filter(body -> body.request().canJoinGroup() && body.erasedAddresses().isEmpty())
+          .map(body -> new Valid<>(row, body, body.request().toReport()));
+    } catch (ErrorResponseException _) {
+      return Optional.empty(); // the row gets this error when it is applied alone
     }
   }
 
@@ -213,12 +260,9 @@ public class Reports {
     T request = read.request();
     List<ErasedAddress> erased =
         read.erasedAddresses().stream().flatMap(it -> ErasedAddress.parse(it).stream()).toList();
-    List<InvalidField> warnings = new ArrayList<>(read.warnings());
     Report report = Report.ofRow(type.name(), body);
-    // One transaction has the use case's change and the event that it appends to Kabar's outbox.
-    return transaction.execute(
-        _ -> {
-          jdbc.sql(LIMIT_LOCK_WAIT).update();
+    return inTransaction(
+        () -> {
           erased.stream()
               .findFirst()
               .ifPresent(first -> corrections.placeAsBefore(request, row, first));
@@ -229,16 +273,50 @@ public class Reports {
                   row,
                   () -> type.useCase().apply(request, row.withEmailIds(read.emailIds())),
                   related);
-          if (result.eventId() != null) {
-            jdbc.sql(RowOutcomeSql.ADD_ROW).params(result.eventId(), row.key().stored()).update();
-          }
           erased.forEach(address -> keepMatching(report, address));
-          rejected.resolve(report, result.created(), row.key());
-          keepRejected(related); // resolve may have closed a newer failed correction's report
-          warnings.addAll(Warnings.of(result));
-          return new Outcome.Accepted(
-              warnings.stream().map(InvalidField::sentence).toList(), Warnings.isErased(result));
+          var outcomes = recordAccepted(List.of(new Valid<>(row, read, report)), List.of(result));
+          keepRejected(related); // that may have closed a newer failed correction's report
+          return requireNonNull(outcomes.get(row.key()));
         });
+  }
+
+  /** One transaction has a use case's changes and the events that it appends to Kabar's outbox. */
+  private <T> T inTransaction(Supplier<T> work) {
+    return transaction.execute(
+        _ -> {
+          jdbc.sql(LIMIT_LOCK_WAIT).update();
+          return work.get();
+        });
+  }
+
+  /** Links each row to the event of its result, and closes the rejections that the rows resolve. */
+  private <T> Map<RowKey, Outcome> recordAccepted(
+      List<Valid<T>> rows, List<? extends Recorded<?>> results) {
+    Map<RowKey, Outcome> outcomes = new HashMap<>();
+    Map<UUID, RowKey> rowsByEvent = new HashMap<>();
+    List<RejectedReports.Accepted> accepted = new ArrayList<>();
+    for (int i = 0; i < rows.size(); i++) {
+      Valid<T> valid = rows.get(i);
+      Recorded<?> result = results.get(i);
+      RowKey key = valid.row().key();
+      if (result.eventId() != null) {
+        rowsByEvent.put(result.eventId(), key);
+      }
+      accepted.add(new RejectedReports.Accepted(valid.report(), result.created(), key));
+      List<String> warnings =
+          Stream.concat(valid.body().warnings().stream(), Warnings.of(result).stream())
+              .map(InvalidField::sentence)
+              .toList();
+      outcomes.put(key, new Outcome.Accepted(warnings, Warnings.isErased(result)));
+    }
+    if (!rowsByEvent.isEmpty()) {
+      jdbc.sql(RowOutcomeSql.ADD_ROWS)
+          .param(rowsByEvent.keySet().toArray(UUID[]::new))
+          .param(RowKey.storedArray(rowsByEvent.values()))
+          .update();
+    }
+    rejected.resolve(accepted);
+    return outcomes;
   }
 
   /** The shop's later reports may still have the address that an erasure replaced in this row. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param orderNumber as it is stored in the column {@code order_number}
  * @param failedWith what a retried row has kept from its failure
+ * @param size of the payload in bytes; 0 if it was not read
  * @param large whether the payload is too large to be applied beside others of its size
  * @param payload loads a large payload only when it is needed; null if the row cannot be read
  */
@@ -28,13 +29,15 @@ public record Row(
     Schedule schedule,
     AddressHash failedWith,
     @Nullable Taken taken,
+    long size,
     boolean large,
     @Nullable Supplier<byte @Nullable []> payload) {
 
   public static final int ORDER_NUMBER_LENGTH = 255;
 
   /** Decodes a result of {@link ShopOutboxSql#READ} or {@link ShopOutboxSql#READ_LARGE}. */
-  public static Row decode(ResultSet result, boolean large, Supplier<byte @Nullable []> payload)
+  public static Row decode(
+      ResultSet result, long size, boolean large, Supplier<byte @Nullable []> payload)
       throws SQLException {
     byte[] type = result.getBytes("type");
     long waitedMs = result.getLong("waited_ms");
@@ -46,6 +49,7 @@ public record Row(
         Schedule.decode(result.getLong("due_ms"), result.getLong("postponed_ms"), waitedMs),
         AddressHash.decode(waitedMs),
         Taken.parse(result.getString("warnings")),
+        size,
         large,
         payload);
   }
@@ -53,7 +57,7 @@ public record Row(
   /** This row without its payload and its order, so that it fails alone. */
   public Row asUnreadable() {
     var atOnce = new Schedule.New(Schedule.AT_ONCE);
-    return new Row(id, createdAt, type, null, atOnce, AddressHash.NONE, taken, false, null);
+    return new Row(id, createdAt, type, null, atOnce, AddressHash.NONE, taken, 0, false, null);
   }
 
   public RowKey key() {
@@ -75,6 +79,7 @@ public record Row(
         schedule,
         failedWith,
         taken,
+        size,
         large,
         payload);
   }
@@ -91,6 +96,15 @@ public record Row(
 
   public boolean isRecovering() {
     return schedule instanceof Schedule.Recovering;
+  }
+
+  /** Whether it may share a transaction with other rows, as far as its columns show. */
+  public boolean canJoinGroup() {
+    return hasType("email")
+        && orderNumber == null
+        && schedule instanceof Schedule.New
+        && !isLost()
+        && !large;
   }
 
   /** Whether other rows may be waiting for this one. */

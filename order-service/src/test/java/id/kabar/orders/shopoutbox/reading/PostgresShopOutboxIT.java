@@ -8,6 +8,7 @@ import id.kabar.localstack.servers.Ports;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
+import id.kabar.orders.RoundTrips;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
@@ -19,10 +20,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -71,6 +80,125 @@ class PostgresShopOutboxIT extends LostKeyContract {
     assertThat(createDueIndexAsAdvised())
         .isEqualTo(
             "create index concurrently kabar_outbox_due on kabar_outbox (status, due_ms, id)");
+  }
+
+  @Test
+  void rowsOfAGroupThatFailsSlowlyAreTriedSinglyInTheSameBatch() throws SQLException {
+    insertEmails(2, STANDALONE_EMAIL);
+    aroundEachGroup(
+        _ -> {
+          Thread.sleep(BatchRun.BUDGET);
+          throw new IllegalStateException("slow");
+        });
+
+    reader.poll(connection);
+
+    assertThat(column("status")).containsExactly("done", "done");
+  }
+
+  @Test
+  void rowsOfAGroupThatOutlastsItsBatchArePostponedAndFormNoGroupAgain() throws SQLException {
+    insertEmails(2, STANDALONE_EMAIL);
+    aroundEachGroup(
+        _ -> {
+          try {
+            Thread.sleep(Duration.ofMinutes(1));
+            return Map.of();
+          } catch (InterruptedException e) {
+            throw new IllegalStateException(e); // as the driver fails when it is interrupted
+          }
+        });
+
+    reader.poll(connection);
+    assertThat(column("error")).allMatch(error -> error.contains("is slow"));
+    shop.execute("update kabar_outbox set due_ms = 1");
+
+    assertThat(drain()).containsExactly("done", "done");
+  }
+
+  @Test
+  void lockedKeyPostponesOnlyItsOwnRowOfAGroup() throws SQLException {
+    insertEmails(3, STANDALONE_EMAIL);
+    holdKey("1");
+
+    reader.poll(connection);
+
+    assertThat(column("status")).containsExactly("done", "waiting", "done");
+  }
+
+  @Test
+  void groupWaitsForItsFirstKeyWithoutHoldingALaterOne() throws Exception {
+    List.of("C", "B", "A").forEach(key -> insert("email", key, STANDALONE_EMAIL));
+    Connection other = holdKey("A");
+    var poll = CompletableFuture.runAsync(() -> reader.poll(connection));
+    String heldByWaiting =
+        """
+        select count(*) filter (where granted) from pg_locks where locktype = 'advisory'
+        group by pid having bool_or(not granted)
+        """;
+
+    List<String> held =
+        await()
+            .pollInterval(Duration.ofMillis(5))
+            .until(() -> api.database().texts(heldByWaiting), it -> !it.isEmpty());
+    other.rollback();
+    poll.join();
+
+    assertThat(held).containsExactly("0");
+    assertThat(column("status")).containsOnly("done");
+  }
+
+  @Test
+  void twoInstancesAndRequestsWithTheSameKeysInOppositeOrdersRecordEachEmailOnce()
+      throws Exception {
+    List<String> keys = IntStream.range(10, 30).mapToObj(Integer::toString).toList();
+    var together = new CyclicBarrier(3);
+    var firstHasItsRows = new CountDownLatch(1);
+    aroundEachGroup(
+        transaction -> {
+          firstHasItsRows.countDown();
+          together.await(5, TimeUnit.SECONDS);
+          return transaction.call();
+        });
+    ReadingInstance second = reader(kabar);
+    ShopConnection secondConnection = closing(new ShopConnection(settings(kabar)));
+    second.poll(secondConnection);
+    keys.forEach(key -> insert("email", key, STANDALONE_EMAIL));
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var first = threads.submit(() -> reader.poll(connection));
+      assertThat(firstHasItsRows.await(5, TimeUnit.SECONDS)).isTrue();
+      keys.reversed().forEach(key -> insert("email", key, STANDALONE_EMAIL));
+      var other = threads.submit(() -> second.poll(secondConnection));
+      together.await(5, TimeUnit.SECONDS);
+      assertThat(keys.reversed())
+          .map(key -> api.post("/emails", json(key, STANDALONE_EMAIL)).status())
+          .isSubsetOf(200, 201);
+      assertThat(List.of(first.get(), other.get())).containsOnly(true);
+    }
+
+    shop.execute("update kabar_outbox set due_ms = 1 where status = 'waiting'");
+    assertThat(drain()).hasSize(40).containsOnly("done");
+    assertThat(ofEvents("payload ->> 'key'")).hasSize(20).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void requestForAnEmailNeedsOneStatementPerTable() {
+    try (var trips = new RoundTrips(thread -> thread.getName().startsWith("tomcat-handler"))) {
+      assertThat(api.post("/emails", json("A", MESSAGE)).status()).isEqualTo(201);
+
+      assertThat(String.join(" ", trips.list()))
+          .isEqualTo("BEGIN SELECT INSERT INSERT INSERT COMMIT DELETE");
+    }
+  }
+
+  private Connection holdKey(String key) throws SQLException {
+    Connection other = closing(api.database().connect());
+    other.setAutoCommit(false);
+    try (Statement lock = other.createStatement()) {
+      lock.execute("select lock_email_key('notice', '" + prefix() + key + "')");
+    }
+    return other;
   }
 
   @Test

@@ -23,7 +23,9 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -50,6 +52,7 @@ public abstract class ShopOutboxContract
     implements ApplyingContract,
         WaitingContract,
         BatchCostContract,
+        GroupContract,
         IdleContract,
         CorrectionContract,
         OutcomeContract,
@@ -69,9 +72,11 @@ public abstract class ShopOutboxContract
 
   private final List<Long> accepted = new CopyOnWriteArrayList<>();
 
+  private final List<List<Long>> groups = new CopyOnWriteArrayList<>();
   private final List<AutoCloseable> resources = new ArrayList<>();
   private volatile Function<Long, @Nullable Outcome> interceptor = _ -> null;
   private volatile Consumer<Long> beforeDismissal = _ -> {};
+  private volatile AroundGroup aroundGroup = Callable::call;
   private Reports reports;
   ReadingInstance reader;
   ShopConnection connection;
@@ -85,6 +90,8 @@ public abstract class ShopOutboxContract
     administer("grant select, insert, update, delete on kabar_outbox to " + kabar.user());
     prefix = UUID.randomUUID() + "-";
     accepted.clear();
+    groups.clear();
+    aroundGroup = Callable::call;
     interceptor = _ -> null;
     beforeDismissal = _ -> {};
     reports = observed(realReports);
@@ -108,6 +115,9 @@ public abstract class ShopOutboxContract
           if (call.getMethod().getName().equals("dismiss")) {
             beforeDismissal.accept(call.<RowKey>getArgument(0).id());
           }
+          if (call.getMethod().getName().equals("applyGroup")) {
+            return observeGroup(() -> real.applyGroup(call.getArgument(0)));
+          }
           if (!call.getMethod().getName().equals("apply")) {
             return delegate.answer(call);
           }
@@ -124,6 +134,17 @@ public abstract class ShopOutboxContract
           return outcome;
         };
     return Mockito.mock(Reports.class, Mockito.withSettings().stubOnly().defaultAnswer(observer));
+  }
+
+  private Map<RowKey, Outcome> observeGroup(Callable<Map<RowKey, Outcome>> transaction)
+      throws Exception {
+    Map<RowKey, Outcome> outcomes = aroundGroup.run(transaction);
+    List<Long> ids = outcomes.keySet().stream().map(RowKey::id).sorted().toList();
+    if (!ids.isEmpty()) {
+      groups.add(ids);
+      accepted.addAll(ids);
+    }
+    return outcomes;
   }
 
   public static ShopOutboxSettings settings(Database database) {
@@ -242,6 +263,17 @@ public abstract class ShopOutboxContract
   @Override
   public void intercept(Function<Long, @Nullable Outcome> interceptor) {
     this.interceptor = interceptor;
+    aroundGroup = _ -> Map.of(); // so that each row reaches the interceptor
+  }
+
+  @Override
+  public void aroundEachGroup(AroundGroup around) {
+    aroundGroup = around;
+  }
+
+  @Override
+  public List<List<Long>> groups() {
+    return groups;
   }
 
   @Override

@@ -22,6 +22,7 @@ class WaitClockTest {
           new Schedule.Postponed(START + 1000, START, 4000),
           AddressHash.NONE,
           null,
+          0,
           false,
           null);
 

@@ -45,6 +45,6 @@ class MarkTest {
 
   private static Row row(String type, long waitedMs) {
     return new Row(
-        1, 0, type, "A", new Schedule.New(0), AddressHash.decode(waitedMs), null, false, null);
+        1, 0, type, "A", new Schedule.New(0), AddressHash.decode(waitedMs), null, 0, false, null);
   }
 }
