@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -75,6 +76,9 @@ public class CorrectedOrders {
   /** Fair, so that a sender waits for one page and not for the whole list. */
   private final ReentrantLock updating = new ReentrantLock(true);
 
+  /** Grows after this instance has changed the stored copy, or has seen another's change. */
+  private final AtomicLong version = new AtomicLong();
+
   private volatile long refreshAt = System.nanoTime();
   private volatile Copy copy = Copy.INCOMPLETE;
   private volatile boolean recovering;
@@ -103,15 +107,15 @@ public class CorrectedOrders {
    *
    * @throws OrderLookupFailed if the list may lack entries
    */
-  public Listing lookUpCurrent(Stream<UUID> ids) {
+  public Listing lookUpCurrent(SharedLookup lookup) {
     requireCurrent();
-    return forSending(() -> lookUp(ids));
+    return forSending(() -> lookup.asOf(version.get(), this::lookUp));
   }
 
   /** Whether the current list has none of these ids. False if the list may lack entries. */
   public boolean isCertainlyUnlisted(List<UUID> ids) {
     try {
-      return !lookUpCurrent(ids.stream()).isListed(ids.toArray(UUID[]::new));
+      return !lookUpCurrent(new SharedLookup(ids)).isListed(ids.toArray(UUID[]::new));
     } catch (OrderLookupFailed _) { // the email's next attempt reports the cause
       return false;
     }
@@ -164,6 +168,7 @@ public class CorrectedOrders {
       List<ListEntry> added =
           ids.stream().map(id -> ListEntry.of(id, erased)).filter(recent::isNew).toList();
       table.add(added);
+      version.incrementAndGet();
       recent.addAll(added);
     } finally {
       updating.unlock();
@@ -270,8 +275,10 @@ public class CorrectedOrders {
     if (followed == null || !state.continues(followed)) {
       table.add(recent.all());
       recent.addAll(table.latestAfter(-1));
+      version.incrementAndGet();
     } else if (state.revision() > followed.revision()) {
       recent.addAll(table.latestAfter(followed.revision()));
+      version.incrementAndGet();
     }
     followed = state;
   }
@@ -310,6 +317,7 @@ public class CorrectedOrders {
         || otherRestore) {
       boolean addressChanged = added.stream().anyMatch(it -> it.digest() != null);
       table.addPage(state, page, addressChanged ? page.orderIds() : List.of());
+      version.incrementAndGet();
       if (!more) { // old pages would displace entries that order-service has lost
         recent.addAll(added);
       }

@@ -62,6 +62,7 @@ public class OrderServiceClient {
           JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS));
 
   private final OrderServiceSettings settings;
+  private final String baseUrl;
   private final @Nullable SslBundle ssl;
   private final @Nullable ClientCredentials credentials;
   private final Map<Duration, RestClient> clientsByTimeout = new ConcurrentHashMap<>();
@@ -69,6 +70,7 @@ public class OrderServiceClient {
 
   OrderServiceClient(OrderServiceSettings settings, SslBundles bundles, InstantSource clock) {
     this.settings = settings;
+    this.baseUrl = settings.url().replaceFirst("/+$", "");
     this.ssl =
         SslBundleSetting.resolve(bundles, "notification.orders.ssl-bundle", settings.sslBundle());
     SslBundle issuerSsl =
@@ -118,24 +120,35 @@ public class OrderServiceClient {
   /** As {@link #get}, for bytes. The media type distinguishes them from a proxy's own page. */
   public byte[] download(
       String mediaType, Duration timeout, String uriTemplate, Object... variables) {
-    return read(
-        response -> {
-          ResponseEntity<byte[]> entity = response.toEntity(byte[].class);
-          byte[] body = entity.getBody();
-          if (body == null
-              || !MediaType.valueOf(mediaType)
-                  .equalsTypeAndSubtype(entity.getHeaders().getContentType())) {
-            throw new OrderServiceException(
-                0,
-                "the response of order-service is not "
-                    + mediaType
-                    + "; check notification.orders.url");
-          }
-          return body;
-        },
-        timeout,
-        uriTemplate,
-        variables);
+    return read(response -> bytesOf(response, mediaType), timeout, uriTemplate, variables);
+  }
+
+  /**
+   * As {@link #download}, for a request that only saves time. It returns nothing after any failure,
+   * and does not change {@link #failure}: the requests that replace it report the cause.
+   */
+  public Optional<byte[]> tryDownload(
+      String mediaType, Duration timeout, String uriTemplate, Object... variables) {
+    try {
+      return Optional.of(
+          request(response -> bytesOf(response, mediaType), null, timeout, uriTemplate, variables));
+    } catch (OrderServiceException e) {
+      log.debug("Request {} failed: {}", uriTemplate, e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static byte[] bytesOf(RestClient.ResponseSpec response, String mediaType) {
+    ResponseEntity<byte[]> entity = response.toEntity(byte[].class);
+    byte[] body = entity.getBody();
+    if (body == null
+        || !MediaType.valueOf(mediaType)
+            .equalsTypeAndSubtype(entity.getHeaders().getContentType())) {
+      throw new OrderServiceException(
+          0,
+          "the response of order-service is not " + mediaType + "; check notification.orders.url");
+    }
+    return body;
   }
 
   private <T> T read(
@@ -190,7 +203,7 @@ public class OrderServiceClient {
         clientsByTimeout
             .computeIfAbsent(timeout, this::jsonClient)
             .method(body == null ? HttpMethod.GET : HttpMethod.POST)
-            .uri(settings.url().replaceFirst("/+$", "") + uriTemplate, variables);
+            .uri(baseUrl + uriTemplate, variables);
     if (body != null) {
       request.contentType(MediaType.APPLICATION_JSON).body(body);
     }

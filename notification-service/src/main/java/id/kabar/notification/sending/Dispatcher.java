@@ -72,21 +72,23 @@ class Dispatcher {
 
   /** Starts the first email after a delay, and the others at an interval. */
   void dispatch(List<ClaimedEmail> emails, Duration delay, Duration interval) {
-    held.addAndGet(emails.size());
-    for (int i = 0; i < emails.size(); i++) {
-      ClaimedEmail email = emails.get(i);
-      limits.onClaimed(email);
+    List<Job> jobs = Job.of(emails);
+    held.addAndGet(jobs.size());
+    for (int i = 0; i < jobs.size(); i++) {
+      Job job = jobs.get(i);
+      limits.onClaimed(job.email());
       Duration wait = delay.plus(interval.multipliedBy(i));
-      Thread.ofVirtual().name("email").start(() -> send(email, wait));
+      Thread.ofVirtual().name("email").start(() -> send(job, wait));
     }
   }
 
-  private void send(ClaimedEmail email, Duration wait) {
+  private void send(Job job, Duration wait) {
+    ClaimedEmail email = job.email();
     try {
       if (wait.isPositive()) {
         Thread.sleep(wait);
       }
-      sendWithPermit(email, routes.choose(email));
+      sendWithPermit(job, routes.choose(email));
     } catch (InterruptedException | RuntimeException e) {
       // As after a crash, the ledger knows whether the email may have been sent.
       log.error("Abandoned event {} until its claim expires", email.eventId(), e);
@@ -101,14 +103,14 @@ class Dispatcher {
    * The result is queued or written before the permit is released, so that {@link MayBeSentWriter}
    * commits the permit's next mark no earlier.
    */
-  private void sendWithPermit(ClaimedEmail email, Route route) {
-    Draft draft = drafts.composeAhead(email, route, held.get());
+  private void sendWithPermit(Job job, Route route) {
+    Draft draft = drafts.composeAhead(job, route, held.get());
     route.acquirePermit();
     try {
       Result result =
           state.isRunning()
-              ? sender.send(email, route, draft)
-              : Retry.notTried(email, Duration.ZERO);
+              ? sender.send(job, route, draft)
+              : Retry.notTried(job.email(), Duration.ZERO);
       record(result, route);
     } finally {
       route.releasePermit();

@@ -1,10 +1,12 @@
 package id.kabar.notification.sending;
 
 import id.kabar.notification.content.compose.EmailComposer;
+import id.kabar.notification.content.compose.EmailInput;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.orderservice.CorrectedOrders;
+import id.kabar.notification.orderservice.attachment.SharedDownload;
 import id.kabar.notification.provider.Outgoing;
 import id.kabar.notification.provider.RenderWarnings;
 import id.kabar.notification.provider.conversion.SenderForm;
@@ -20,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Composes a message while it waits for a permit. A provider without idempotency keys has few
- * permits, and each would otherwise be idle while its message is downloaded from order-service.
+ * permits, and each would otherwise be idle while its message is downloaded and composed.
  *
  * <p>Drafts only save time. An email without a usable one is composed during its attempt.
  */
@@ -30,22 +32,11 @@ class Drafts {
   private static final Logger log = LoggerFactory.getLogger(Drafts.class);
 
   /**
-   * As a tree, an event takes up to 30 times its bytes. Every email in flight may hold one this
-   * large.
-   */
-  static final int SMALL_EVENT_BYTES = 8 * 1024;
-
-  /** An older draft is composed again, because its content may have expired. */
-  private static final Duration MAX_AGE = Duration.ofSeconds(2);
-
-  /**
-   * What was done before the attempt.
+   * A message that was composed before its attempt.
    *
-   * @param content null if only the event was parsed
    * @param startedAt by {@link System#nanoTime()}
    */
-  record Draft(
-      ParsedEvent event, @Nullable Outgoing content, RenderWarnings warnings, long startedAt) {}
+  record Draft(Outgoing content, RenderWarnings warnings, long startedAt) {}
 
   private final EmailComposer composer;
   private final CorrectedOrders corrected;
@@ -59,42 +50,48 @@ class Drafts {
   }
 
   /**
-   * Returns null if the email will not wait, the provider has many permits, or the event is large.
+   * Returns null if the email will not wait, the provider has many permits, or the email is not a
+   * small message that only an erasure can change.
    *
    * @param claimed how many emails compete for the route's permits
    */
-  @Nullable Draft composeAhead(ClaimedEmail email, Route route, int claimed) {
-    if (claimed <= route.limit()
-        || route.provider().supportsIdempotencyKeys()
-        || email.envelope().data().length > SMALL_EVENT_BYTES) {
+  @Nullable Draft composeAhead(Job job, Route route, int claimed) {
+    ClaimedEmail email = job.email();
+    EmailInput input = job.input();
+    if (claimed <= route.limit() || route.provider().supportsIdempotencyKeys() || input == null) {
       return null;
     }
     long startedAt = System.nanoTime();
     Duration maxWait = route.timeToSpare();
-    ParsedEvent event = ParsedEvent.of(email.envelope());
-    var warnings = new RenderWarnings();
-    Outgoing content = null;
     try {
       corrected.refreshAhead(); // so that the emails with a permit need not wait for that list
-      if (!email.lane().isLarge() && onlyErasureCanChange(event)) {
-        corrected.requireCurrent(); // may wait for order-service, so not under the lock
-        content = warnings.during(() -> composeAlone(event, email.form(), maxWait)).orElse(null);
+      if (email.lane().isLarge() || !onlyErasureCanChange(input.event())) {
+        return null;
       }
+      corrected.requireCurrent(); // may wait for order-service, so not under the lock
+      var warnings = new RenderWarnings();
+      return warnings
+          .during(() -> composeAlone(input, email.form(), maxWait))
+          .map(content -> new Draft(content, warnings, startedAt))
+          .orElse(null);
     } catch (RuntimeException e) {
       log.debug(
           "Event {} has no draft; its attempt composes it again: {}",
           email.eventId(),
           e.getClass().getName());
+      return null;
     }
-    return new Draft(event, content, warnings, startedAt);
   }
 
-  /** Returns the message unless it is too old, or has been erased meanwhile. */
-  Optional<Outgoing> use(@Nullable Draft draft) {
+  /**
+   * Returns the message unless it has been erased meanwhile, or is too old. Its age counts from its
+   * download, which may precede the draft.
+   */
+  Optional<Outgoing> use(@Nullable Draft draft, EmailInput input) {
     if (draft == null
-        || draft.content() == null
-        || System.nanoTime() - draft.startedAt() > MAX_AGE.toNanos()
-        || composer.isListedAsErased(draft.event().envelope())) {
+        || System.nanoTime() - draft.startedAt() > SharedDownload.MAX_AGE.toNanos()
+        || input.download().isStale()
+        || composer.isListedAsErased(input)) {
       return Optional.empty();
     }
     draft.warnings().repeat();
@@ -109,11 +106,11 @@ class Drafts {
   }
 
   /** Proceeds without the lock after {@code maxWait}, so that slow drafts do not limit the rate. */
-  private Optional<Outgoing> composeAlone(ParsedEvent event, SenderForm form, Duration maxWait) {
+  private Optional<Outgoing> composeAlone(EmailInput input, SenderForm form, Duration maxWait) {
     boolean locked = false;
     try {
       locked = composing.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS);
-      return composer.compose(event, form, /* mayBeLarge= */ false);
+      return composer.compose(input, form, /* mayBeLarge= */ false);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();

@@ -1,11 +1,11 @@
 package id.kabar.notification.sending;
 
 import id.kabar.notification.content.compose.EmailComposer;
+import id.kabar.notification.content.compose.EmailInput;
 import id.kabar.notification.content.templates.DerivedBodies;
 import id.kabar.notification.event.EventJson;
 import id.kabar.notification.event.ParsedEvent;
 import id.kabar.notification.inbox.ClaimedEmail;
-import id.kabar.notification.orderservice.Listing;
 import id.kabar.notification.orderservice.attachment.Download;
 import id.kabar.notification.orderservice.attachment.Downloads;
 import id.kabar.notification.orderservice.attachment.RequestAttachments;
@@ -56,16 +56,19 @@ class EmailPreparer {
     this.limits = limits;
   }
 
-  Preparation prepare(ClaimedEmail email, Route route, @Nullable Draft draft) {
+  Preparation prepare(Job job, Route route, @Nullable Draft draft) {
+    return job.input() == null
+        ? parseAndCompose(job.email(), route)
+        : compose(job.email(), job.input(), route, draft);
+  }
+
+  private Preparation parseAndCompose(ClaimedEmail email, Route route) {
     int bytes = Math.min(email.envelope().data().length, EventJson.MAX_BYTES);
-    if (bytes <= Drafts.SMALL_EVENT_BYTES) {
-      return compose(email, route, draft);
-    }
     if (!reserve(bytes)) {
       return new Ended(Outcomes.notCalled(email));
     }
     try {
-      return compose(email, route, draft);
+      return compose(email, EmailInput.alone(ParsedEvent.of(email.envelope())), route, null);
     } finally {
       parsedBytes.release(bytes);
     }
@@ -81,22 +84,25 @@ class EmailPreparer {
     }
   }
 
-  private Preparation compose(ClaimedEmail email, Route route, @Nullable Draft draft) {
-    ParsedEvent event = draft == null ? ParsedEvent.of(email.envelope()) : draft.event();
+  private Preparation compose(
+      ClaimedEmail email, EmailInput input, Route route, @Nullable Draft draft) {
+    ParsedEvent event = input.event();
     try {
       Optional<Outgoing> content =
-          drafts.use(draft).or(() -> composer.compose(event, email.form(), email.lane().isLarge()));
+          drafts
+              .use(draft, input)
+              .or(() -> composer.compose(input, email.form(), email.lane().isLarge()));
       if (content.isEmpty()) {
         return new Ended(Outcomes.erased(email));
       }
       limits.onComposed(email, event, content.get());
       return switch (content.get()) {
-        case Email fields -> attach(email, event, fields, route);
-        case RawEmail mime when route.provider().supportsRawEmails() -> ready(email, event, mime);
+        case Email fields -> attach(email, input, fields, route);
+        case RawEmail mime when route.provider().supportsRawEmails() -> ready(email, input, mime);
         case RawEmail mime ->
             attach(
                 email,
-                event,
+                input,
                 DerivedBodies.CONVERTER.convert(mime, route.provider()::hasFieldFor),
                 route);
       };
@@ -105,13 +111,13 @@ class EmailPreparer {
     }
   }
 
-  private Preparation attach(ClaimedEmail email, ParsedEvent event, Email content, Route route) {
+  private Preparation attach(ClaimedEmail email, EmailInput input, Email content, Route route) {
     if (!LargeEmailLimits.fits(email.lane(), content)) {
       return new Ended(Outcomes.tooLargeForLane(email));
     }
-    RequestAttachments requested = RequestAttachments.of(event);
+    RequestAttachments requested = RequestAttachments.of(input.event());
     if (requested.isEmpty() && content.attachments().isEmpty()) {
-      return readyIfSupported(email, event, content, route);
+      return readyIfSupported(email, input, content, route);
     }
     if (!route.provider().supportsAttachments()) {
       return new Ended(Outcomes.attachmentsUnsupported(email, route));
@@ -121,7 +127,7 @@ class EmailPreparer {
     }
     return switch (downloads.download(requested, LargeEmailLimits.downloadTimeout(email.lane()))) {
       case Download.Complete(List<Attachment> files) ->
-          readyIfSupported(email, event, withFiles(content, files), route);
+          readyIfSupported(email, input, withFiles(content, files), route);
       case Download.Incomplete cause -> new Ended(Outcomes.notDownloaded(email, cause));
     };
   }
@@ -132,17 +138,18 @@ class EmailPreparer {
   }
 
   private Preparation readyIfSupported(
-      ClaimedEmail email, ParsedEvent event, Email content, Route route) {
+      ClaimedEmail email, EmailInput input, Email content, Route route) {
     if (content.hasInlineAttachments() && !route.provider().supportsInlineAttachments()) {
       return new Ended(Outcomes.inlineAttachmentsUnsupported(email, route));
     }
     if (composer.hasBrandSender(content) && !route.provider().supportsBrands()) {
       return new Ended(Outcomes.brandsUnsupported(email, route));
     }
-    return ready(email, event, content);
+    return ready(email, input, content);
   }
 
-  private Ready ready(ClaimedEmail email, ParsedEvent event, Outgoing content) {
+  private Ready ready(ClaimedEmail email, EmailInput input, Outgoing content) {
+    ParsedEvent event = input.event();
     SenderForm nextSender =
         composer
             .senderFallback(event, content)
@@ -153,6 +160,6 @@ class EmailPreparer {
         event.visibility(),
         nextSender,
         composer.hasOwnSender(event, content),
-        Listing.idsOf(event));
+        input.listIds());
   }
 }

@@ -60,10 +60,11 @@ class EmailSender {
     this.observations = observations;
   }
 
-  Result send(ClaimedEmail email, Route route, @Nullable Draft draft) {
+  Result send(Job job, Route route, @Nullable Draft draft) {
+    ClaimedEmail email = job.email();
     var warnings = new RenderWarnings();
     Outcome outcome =
-        observe(email, route, () -> warnings.during(() -> attempt(email, route, draft)));
+        observe(email, route, () -> warnings.during(() -> attempt(job, route, draft)));
     if (email.probe() && !(outcome.called() && route.state().equals(sending))) {
       sending.onProbeSkipped(); // it has not tested the primary provider
     }
@@ -72,12 +73,13 @@ class EmailSender {
         : outcome.result();
   }
 
-  private Outcome attempt(ClaimedEmail email, Route route, @Nullable Draft draft) {
+  private Outcome attempt(Job job, Route route, @Nullable Draft draft) {
+    ClaimedEmail email = job.email();
     Optional<Result> withheld = repeats.withhold(email, route.provider());
     if (withheld.isPresent()) { // an earlier attempt may have been accepted
       return Outcomes.withheld(withheld.get());
     }
-    return switch (preparer.prepare(email, route, draft)) {
+    return switch (preparer.prepare(job, route, draft)) {
       case Ready ready -> {
         if (email.unknown() != null && !email.unknown().keyValid()) {
           results.markRepeatedInDoubt(email.eventId());

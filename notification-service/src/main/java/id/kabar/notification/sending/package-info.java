@@ -4,7 +4,8 @@
  * <ol>
  *   <li>{@code SendLoop} has {@code Claimer} claim due emails, in the order that {@code Turns}
  *       decides.
- *   <li>{@code Dispatcher} gives each email a thread and a permit.
+ *   <li>{@code Dispatcher} gives each email a {@code Job}, a thread and a permit. {@code Drafts}
+ *       composes a message that waits for its permit.
  *   <li>{@code EmailSender} makes the attempt: {@code EmailPreparer} builds the email, {@code
  *       ProviderCalls} sends it, and {@code Outcomes} names the result.
  *   <li>During the call, {@code MayBeSentWriter} marks the email "may be sent", unless its claim

@@ -204,6 +204,50 @@ class CorrectedOrdersIT {
     assertThat(instance.isErased(erased, null, null)).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"this instance", "another instance", "order-service"})
+  void claimSeesAnErasureThatIsNoLongerAmongTheRecentEntries(String source) {
+    respond(list(""));
+    CorrectedOrders instance = startInstance();
+    var claim = new SharedLookup(List.of(erased));
+    Listing before = instance.lookUpCurrent(claim);
+    instance.refresh();
+    assertThat(instance.lookUpCurrent(claim)).as("without a change").isSameAs(before);
+
+    switch (source) {
+      case "this instance" -> instance.addErased(List.of(erased));
+      case "another instance" -> {
+        newInstance().addErased(List.of(erased));
+        instance.refresh();
+      }
+      default -> {
+        respond(list("'erasedOrderIds':['%s'],".formatted(erased)));
+        instance.refresh();
+        respond(list(""));
+      }
+    }
+    ((RecentEntries) ReflectionTestUtils.getField(instance, "recent"))
+        .addAll(
+            Stream.generate(() -> ListEntry.of(UUID.randomUUID(), true))
+                .limit(RecentEntries.LIMIT)
+                .toList());
+
+    assertThat(before.isErased(erased)).isFalse();
+    assertThat(instance.lookUpCurrent(claim).isErased(erased)).isTrue();
+  }
+
+  @Test
+  void everyEmailOfAClaimRequiresACurrentList() {
+    CorrectedOrders instance = startInstance();
+    var claim = new SharedLookup(List.of(erased));
+    instance.lookUpCurrent(claim);
+
+    respond(okJson("{}").withStatus(403));
+    instance.refresh();
+
+    assertThatThrownBy(() -> instance.lookUpCurrent(claim)).hasMessageContaining("emails wait");
+  }
+
   @Test
   void listSurvivesARestoreOfOrders() {
     startInstance();

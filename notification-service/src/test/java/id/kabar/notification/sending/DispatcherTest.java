@@ -2,6 +2,7 @@ package id.kabar.notification.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.inOrder;
@@ -72,7 +73,7 @@ class DispatcherTest {
     when(routes.choose(any())).thenReturn(route);
 
     new Dispatcher(mock(), mock(), state, routes, writer, mock())
-        .dispatch(List.of(mock(ClaimedEmail.class)));
+        .dispatch(List.of(GivenEmails.message()));
 
     verify(route, timeout(60_000)).releasePermit();
     InOrder order = inOrder(route, writer);
@@ -85,13 +86,13 @@ class DispatcherTest {
   void messagesThatOutnumberThePermitsAreComposedBeforeTheyTakeOne() {
     Route route = mock(Route.class, RETURNS_DEEP_STUBS);
     EmailSender sender = mock();
-    ClaimedEmail email = mock();
+    ClaimedEmail email = GivenEmails.message();
     Drafts drafts = mock();
     Drafts.Draft draft = mock();
     state.start();
     when(routes.choose(any())).thenReturn(route);
     var drafting = new CyclicBarrier(2, () -> verify(route, never()).acquirePermit());
-    when(drafts.composeAhead(email, route, 2))
+    when(drafts.composeAhead(any(), eq(route), eq(2)))
         .thenAnswer(
             _ -> {
               drafting.await();
@@ -100,7 +101,7 @@ class DispatcherTest {
 
     new Dispatcher(sender, drafts, state, routes, writer, mock()).dispatch(List.of(email, email));
 
-    verify(sender, timeout(60_000).times(2)).send(email, route, draft);
+    verify(sender, timeout(60_000).times(2)).send(any(), eq(route), eq(draft));
   }
 
   private void given(boolean running, int results, int claimLimit) {

@@ -1,5 +1,6 @@
 package id.kabar.notification.sending;
 
+import static id.kabar.notification.sending.GivenEmails.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
@@ -7,8 +8,10 @@ import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
+import static org.springframework.test.util.ReflectionTestUtils.setField;
 
 import id.kabar.notification.content.compose.EmailComposer;
+import id.kabar.notification.content.compose.EmailInput;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Lane;
 import id.kabar.notification.provider.Email;
@@ -55,7 +58,7 @@ class DraftsTest {
 
   @Test
   void emailWithAFreePermitOrAnIdempotencyKeyHasNoDraft() {
-    assertThat(drafts.composeAhead(GivenEmails.message(), route, 1)).isNull();
+    assertThat(drafts.composeAhead(job(GivenEmails.message()), route, 1)).isNull();
 
     when(route.provider().supportsIdempotencyKeys()).thenReturn(true);
     assertThat(draft(GivenEmails.message())).isNull();
@@ -81,8 +84,10 @@ class DraftsTest {
         .thenReturn(Optional.ofNullable(erased ? null : MESSAGE));
     String json = fields.replace("ID", "\"" + UUID.randomUUID() + "\"");
 
-    assertThat(draft(GivenEmails.requested(json, ofOrder, lane)).content())
-        .isEqualTo(composed ? MESSAGE : null);
+    assertThat(
+            Optional.ofNullable(draft(GivenEmails.requested(json, ofOrder, lane)))
+                .map(Draft::content))
+        .isEqualTo(Optional.ofNullable(composed ? MESSAGE : null));
   }
 
   @Test
@@ -99,10 +104,25 @@ class DraftsTest {
     var warnings = new RenderWarnings();
 
     warnings.during(
-        () -> drafts.use(new Draft(draft.event(), MESSAGE, draft.warnings(), notYetOld)));
+        () ->
+            drafts.use(
+                new Draft(MESSAGE, draft.warnings(), notYetOld),
+                job(GivenEmails.message()).input()));
 
     assertThat(warnings.list()).containsExactly("its replyTo was dropped");
     assertThat(warnings.senderReplaced()).isTrue();
+  }
+
+  @Test
+  void ageOfADraftCountsFromTheDownloadOfItsMessage() {
+    EmailInput input = job(GivenEmails.message()).input();
+    var draft =
+        new Draft(MESSAGE, new RenderWarnings(), System.nanoTime() + Duration.ofHours(1).toNanos());
+    assertThat(drafts.use(draft, input)).contains(MESSAGE);
+
+    setField(input.download(), "requestedAt", System.nanoTime() - Duration.ofSeconds(3).toNanos());
+
+    assertThat(drafts.use(draft, input)).isEmpty();
   }
 
   @Test
@@ -113,7 +133,7 @@ class DraftsTest {
         .forever()
         .until(Thread.startVirtualThread(second)::getState, Thread.State.TIMED_WAITING::equals);
 
-    assertThat(draft(GivenEmails.secret()).content()).isNull();
+    assertThat(draft(GivenEmails.secret())).isNull();
     endDownload();
     assertThat(List.of(first.get(), second.get())).map(Draft::content).containsOnly(MESSAGE);
   }
@@ -133,7 +153,7 @@ class DraftsTest {
 
     download.completeExceptionally(new IllegalStateException("unavailable"));
 
-    assertThat(first.get().content()).isNull();
+    assertThat(first.get()).isNull();
     assertThat(draft(GivenEmails.message()).content()).isEqualTo(MESSAGE);
   }
 
@@ -148,6 +168,6 @@ class DraftsTest {
   }
 
   private Draft draft(ClaimedEmail email) {
-    return drafts.composeAhead(email, route, 2);
+    return drafts.composeAhead(job(email), route, 2);
   }
 }

@@ -1,5 +1,6 @@
 package id.kabar.notification.sending;
 
+import static id.kabar.notification.sending.GivenEmails.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
@@ -161,17 +162,14 @@ class EmailSenderTest {
   @CsvSource({"-3600, false, 1", "-3600, true, 0", "3, false, 0"})
   void draftIsComposedAgainIfItIsOldOrWasErased(int ageInSeconds, boolean erased, int sent) {
     Routes routes = routes("ses", accepting);
-    ClaimedEmail email = GivenEmails.message();
+    Job email = job(GivenEmails.message());
     Draft draft = drafts.composeAhead(email, routes.primary(), 20);
     long startedAt = draft.startedAt() - Duration.ofSeconds(ageInSeconds).toNanos();
     when(composer.isListedAsErased(any())).thenReturn(erased);
     when(composer.compose(any(), any(), anyBoolean())).thenReturn(Optional.empty());
 
     sender(routes)
-        .send(
-            email,
-            routes.primary(),
-            new Draft(draft.event(), draft.content(), draft.warnings(), startedAt));
+        .send(email, routes.primary(), new Draft(draft.content(), draft.warnings(), startedAt));
 
     assertThat(calls).hasValue(sent);
   }
@@ -428,16 +426,16 @@ class EmailSenderTest {
     when(composer.compose(any(), any(), anyBoolean()))
         .thenAnswer(
             _ -> {
-              meanwhile.add(sender.send(second, routes.primary(), null));
-              meanwhile.add(sender.send(GivenEmails.claimed(0, null), routes.primary(), null));
+              meanwhile.add(sender.send(job(second), routes.primary(), null));
+              meanwhile.add(sender.send(job(GivenEmails.claimed(0, null)), routes.primary(), null));
               return email;
             })
         .thenAnswer(_ -> email);
 
-    assertThat(sender.send(first, routes.primary(), null)).isInstanceOf(Sent.class);
+    assertThat(sender.send(job(first), routes.primary(), null)).isInstanceOf(Sent.class);
 
     assertThat(meanwhile).hasExactlyElementsOfTypes(Retry.class, Sent.class);
-    assertThat(sender.send(second, routes.primary(), null)).isInstanceOf(Sent.class);
+    assertThat(sender.send(job(second), routes.primary(), null)).isInstanceOf(Sent.class);
   }
 
   @ParameterizedTest
@@ -547,7 +545,7 @@ class EmailSenderTest {
 
   private Result send(EmailProvider provider, ClaimedEmail email) {
     Routes routes = routes("ses", provider);
-    return sender(routes).send(email, routes.primary(), null);
+    return sender(routes).send(job(email), routes.primary(), null);
   }
 
   private EmailSender sender(Routes routes) {

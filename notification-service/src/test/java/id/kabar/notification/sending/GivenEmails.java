@@ -14,6 +14,7 @@ import id.kabar.notification.provider.conversion.SenderForm;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -63,6 +64,10 @@ public final class GivenEmails {
 
   public static ClaimedEmail message() {
     return requested("\"messageBytes\":1");
+  }
+
+  static Job job(ClaimedEmail email) {
+    return Job.of(List.of(email)).getFirst();
   }
 
   private static ClaimedEmail requested(String field) {

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -71,10 +70,11 @@ public class EmailComposer {
    * depends on the brand's address alone: {@link #senderFallback} covers the rest.
    */
   public boolean hasOwnSender(ParsedEvent event, Outgoing email) {
-    return event.content() instanceof Content.Message
-        ? !senderOf(kinds.brandOf(event.envelope().type(), event.fields()))
-            .hasSameAddress(senderOf(null))
-        : templates.hasBrandSender(email);
+    if (event.content() instanceof Content.Message) {
+      String brand = kinds.brandOf(event.envelope().type(), event.fields());
+      return brand != null && !senderOf(brand).hasSameAddress(senderOf(null));
+    }
+    return templates.hasBrandSender(email);
   }
 
   private Mailbox senderOf(@Nullable String brand) {
@@ -107,12 +107,15 @@ public class EmailComposer {
   }
 
   /**
-   * As {@link #compose(ParsedEvent, SenderForm, boolean)}, for a preview, whose address may be in
+   * As {@link #compose(EmailInput, SenderForm, boolean)}, for a preview, whose address may be in
    * doubt.
    */
   public Optional<Email> compose(Envelope envelope) {
     return compose(
-            ParsedEvent.of(envelope), SenderForm.OWN, /* mayBeLarge= */ true, /* toSend= */ false)
+            EmailInput.alone(ParsedEvent.of(envelope)),
+            SenderForm.OWN,
+            /* mayBeLarge= */ true,
+            /* toSend= */ false)
         .map(DerivedBodies.CONVERTER::forStaff);
   }
 
@@ -127,16 +130,17 @@ public class EmailComposer {
    *     restore
    * @throws id.kabar.notification.orderservice.AddressInDoubt if a correction failed or was lost
    */
-  public Optional<Outgoing> compose(ParsedEvent event, SenderForm form, boolean mayBeLarge) {
-    return compose(event, form, mayBeLarge, /* toSend= */ true);
+  public Optional<Outgoing> compose(EmailInput input, SenderForm form, boolean mayBeLarge) {
+    return compose(input, form, mayBeLarge, /* toSend= */ true);
   }
 
   /** Checks three sources for an erasure, because any of them can be the only one to show it. */
   private Optional<Outgoing> compose(
-      ParsedEvent event, SenderForm form, boolean mayBeLarge, boolean toSend) {
+      EmailInput input, SenderForm form, boolean mayBeLarge, boolean toSend) {
+    ParsedEvent event = input.event();
     // 1. The list, which also applies to an event that is invalid.
     Envelope envelope = event.envelope();
-    Listing listing = corrected.lookUpCurrent(Listing.idsOf(event).stream());
+    Listing listing = corrected.lookUpCurrent(input.lookup());
     if (listing.isErased(envelope.orderId(), envelope.eventId())) {
       return Optional.empty();
     }
@@ -161,13 +165,14 @@ public class EmailComposer {
     return switch (Recipient.of(data.address("customerEmail"))) {
       case Recipient.Erased _ -> Optional.empty();
       case Recipient.Expired _ -> throw customerExpired();
-      case Recipient.Present _, Recipient.Withheld _ -> build(event, kind, json, form, mayBeLarge);
+      case Recipient.Present _, Recipient.Withheld _ -> build(input, kind, json, form, mayBeLarge);
     };
   }
 
   /** The JSON is that of the event, with its current personal fields. */
   private Optional<Outgoing> build(
-      ParsedEvent event, EmailKind kind, ObjectNode json, SenderForm form, boolean mayBeLarge) {
+      EmailInput input, EmailKind kind, ObjectNode json, SenderForm form, boolean mayBeLarge) {
+    ParsedEvent event = input.event();
     Envelope envelope = event.envelope();
     Content content = new StoredEvent(json).content(); // those fields may report its expiry
     if (EventTypes.isRequested(envelope.type())
@@ -181,7 +186,7 @@ public class EmailComposer {
         switch (content) {
           case Content.Template _ ->
               Optional.of(renderer.render(kind, new EventData(json), mayBeLarge));
-          case Content.Message message -> messages.compose(json, message, event.original(), form);
+          case Content.Message message -> messages.compose(json, message, input, form);
         };
     return email.map(
         it ->
@@ -191,10 +196,9 @@ public class EmailComposer {
   }
 
   /** Consults the current list of corrected and erased orders. */
-  public boolean isListedAsErased(Envelope envelope) {
-    return corrected
-        .lookUpCurrent(Stream.of(envelope.orderId(), envelope.eventId()))
-        .isErased(envelope.orderId(), envelope.eventId());
+  public boolean isListedAsErased(EmailInput input) {
+    Envelope envelope = input.event().envelope();
+    return corrected.lookUpCurrent(input.lookup()).isErased(envelope.orderId(), envelope.eventId());
   }
 
   /** Data of versions up to 0.4.0 may have such a copy. */

@@ -55,13 +55,9 @@ class MessageEmails {
     this.settings = settings;
   }
 
-  /**
-   * Returns nothing if the message was erased.
-   *
-   * @param original the event under which order-service keeps the message
-   */
+  /** Returns nothing if the message was erased. */
   Optional<Outgoing> compose(
-      ObjectNode json, Content.Message announced, UUID original, SenderForm form) {
+      ObjectNode json, Content.Message announced, EmailInput input, SenderForm form) {
     var event = new EventData(json);
     var stored = new StoredEvent(json);
     String brand = EmailKinds.brandOf(new FolderKind(event.kind()), event);
@@ -70,8 +66,10 @@ class MessageEmails {
       RenderWarnings.add(
           "the provider rejected its own sender or reply address, so the configured one was used");
     }
+    UUID original = input.event().original();
     return downloads
-        .message(original, announced)
+        .sharedMessage(original, announced, input.download())
+        .or(() -> downloads.message(original, announced))
         .<Outgoing>map(
             message ->
                 switch (message) {

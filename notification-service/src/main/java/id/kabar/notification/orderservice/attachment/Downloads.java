@@ -1,5 +1,7 @@
 package id.kabar.notification.orderservice.attachment;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -27,7 +29,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Returns all files of an email exactly as order-service stored them, or none, and its message. */
 @Component
@@ -63,6 +68,11 @@ public class Downloads {
 
   /** A large email has a longer claim. */
   public static final Duration LARGE_TIMEOUT = Duration.ofSeconds(15);
+
+  /** Short, because the emails may still have to download their messages alone. */
+  private static final Duration SHARED_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final String MIME = "message/rfc822";
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Listing(@JsonSetter(nulls = Nulls.FAIL) List<Listed> attachments) {}
@@ -109,6 +119,36 @@ public class Downloads {
     }
   }
 
+  /** Returns the message of an event if the shared download has it, and otherwise nothing. */
+  public Optional<Message> sharedMessage(
+      UUID event, Content.Message announced, SharedDownload shared) {
+    try {
+      return announced instanceof Content.Mime
+          ? shared.take(event, MIME, this::requestAll).map(RawMessage::parse).map(Message.Mime::new)
+          : shared
+              .take(event, MediaType.APPLICATION_JSON_VALUE, this::requestAll)
+              .map(json -> JsonMapper.shared().readValue(json, Message.Fields.class));
+    } catch (JacksonException | IllegalArgumentException malformed) {
+      return Optional.empty(); // the single route reports it, without quoting the content
+    }
+  }
+
+  /** Its failure starts no pause, because the single route may work. */
+  private Optional<byte[]> requestAll(List<UUID> events) {
+    if (pausingOutage() != null) {
+      return Optional.empty();
+    }
+    String ids = events.stream().map(UUID::toString).collect(joining(","));
+    return Deadline.within(
+        SHARED_TIMEOUT,
+        () ->
+            client.tryDownload(
+                "application/vnd.kabar.messages",
+                SHARED_TIMEOUT,
+                "/events/messages?ids={ids}",
+                ids));
+  }
+
   /**
    * Downloads the message of an event; nothing if it was erased.
    *
@@ -149,14 +189,13 @@ public class Downloads {
   private Message inForm(UUID event, boolean mime, Duration timeout) {
     return mime
         ? new Message.Mime(
-            RawMessage.parse(
-                client.download("message/rfc822", timeout, "/events/{event}/mime", event)))
+            RawMessage.parse(client.download(MIME, timeout, "/events/{event}/mime", event)))
         : client.get(Message.Fields.class, timeout, "/events/{event}/message", event);
   }
 
   private <T> T unlessPaused(Duration timeout, Supplier<T> requests) {
-    Outage outage = latestOutage;
-    if (outage != null && outage.pauses(clock.instant())) {
+    Outage outage = pausingOutage();
+    if (outage != null) {
       throw outage.failure();
     }
     try {
@@ -167,6 +206,11 @@ public class Downloads {
       }
       throw e;
     }
+  }
+
+  private @Nullable Outage pausingOutage() {
+    Outage outage = latestOutage;
+    return outage != null && outage.pauses(clock.instant()) ? outage : null;
   }
 
   private Download request(RequestAttachments wanted, Duration timeout) {

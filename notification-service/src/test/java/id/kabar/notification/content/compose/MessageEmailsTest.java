@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import id.kabar.notification.content.RenderFailed;
@@ -164,7 +166,9 @@ class MessageEmailsTest {
     given("'subject': 'a', 'text': 'a', 'fromName': 'Ani', 'replyTo': 'ani.@example.com'");
 
     var second =
-        composer().compose(ParsedEvent.of(event()), SenderForm.CONFIGURED, false).orElseThrow();
+        composer()
+            .compose(EmailInput.alone(ParsedEvent.of(event())), SenderForm.CONFIGURED, false)
+            .orElseThrow();
 
     assertThat(compose(event()).replyTo()).isEqualTo("\"ani.\"@example.com");
     assertThat(composer().senderFallback(ParsedEvent.of(event()), compose(event())))
@@ -223,6 +227,18 @@ class MessageEmailsTest {
     when(downloads.message(any(), any())).thenReturn(Optional.empty());
 
     assertThat(composer().compose(event())).isEmpty();
+  }
+
+  @Test
+  void messageFromTheDownloadOfItsClaimIsNotDownloadedAgain() {
+    var input = EmailInput.alone(ParsedEvent.of(event()));
+    when(downloads.sharedMessage(id, new Content.Fields(9), input.download()))
+        .thenReturn(Optional.of(new Message.Fields("shared", "a", null, null, null, Map.of())));
+
+    var email = (Email) composer().compose(input, SenderForm.OWN, false).orElseThrow();
+
+    assertThat(email.subject()).isEqualTo("shared");
+    verify(downloads, never()).message(any(), any());
   }
 
   @Test

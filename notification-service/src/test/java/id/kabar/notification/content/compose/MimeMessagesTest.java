@@ -276,7 +276,9 @@ class MimeMessagesTest {
         (Email)
             composer
                 .compose(
-                    ParsedEvent.of(SHOP.kinds.shopCopies(event).getFirst()), SenderForm.OWN, false)
+                    EmailInput.alone(ParsedEvent.of(SHOP.kinds.shopCopies(event).getFirst())),
+                    SenderForm.OWN,
+                    false)
                 .orElseThrow();
 
     assertThat(copy.to()).isEqualTo("books@toko.example");
@@ -303,6 +305,7 @@ class MimeMessagesTest {
   }
 
   private RawEmail compose(Envelope envelope, SenderForm sender) {
-    return (RawEmail) composer.compose(ParsedEvent.of(envelope), sender, false).orElseThrow();
+    return (RawEmail)
+        composer.compose(EmailInput.alone(ParsedEvent.of(envelope)), sender, false).orElseThrow();
   }
 }

@@ -4,11 +4,16 @@ import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.ok;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.http.Fault;
@@ -25,8 +30,11 @@ import id.kabar.notification.orderservice.attachment.Download.Impossible;
 import id.kabar.notification.orderservice.attachment.Download.Unavailable;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +195,50 @@ class DownloadsTest {
     files.message(event, okJson("{\"subject\": \"a\", \"text\": z0ne"));
 
     assertThat(failureOfMessage()).hasNoCause().message().doesNotContain("z0ne");
+  }
+
+  @Test
+  void sharedDownloadHasMessagesInBothFormsButNoMalformedOne() {
+    List<ParsedEvent> events = Stream.generate(SharedDownloadTest::message).limit(3).toList();
+    List<UUID> ids = events.stream().map(ParsedEvent::original).toList();
+    String body =
+        "%s message/rfc822 14\nSubject: a\r\n\r\n%s application/json 15\n{\"subject\":\"b\"}%s application/json 4\nz0ne"
+            .formatted(ids.toArray());
+    OrderServiceClient client = mock();
+    when(client.tryDownload(any(), any(), any(), eq("%s,%s,%s".formatted(ids.toArray()))))
+        .thenReturn(Optional.of(body.getBytes(UTF_8)));
+    var sharing = new Downloads(client, mock(), () -> now);
+    SharedDownload shared = SharedDownload.of(events).getFirst();
+
+    assertThat(sharing.sharedMessage(ids.get(0), new Content.Mime(9, null), shared))
+        .map(it -> ((Message.Mime) it).email().text("Subject"))
+        .contains("a");
+    assertThat(sharing.sharedMessage(ids.get(1), new Content.Fields(9), shared))
+        .map(it -> ((Message.Fields) it).subject())
+        .contains("b");
+    assertThat(sharing.sharedMessage(ids.get(2), new Content.Fields(9), shared)).isEmpty();
+  }
+
+  /** Release 0.13.0 takes "messages" for an event id, and returns HTTP 400. */
+  @ParameterizedTest
+  @ValueSource(ints = {200, 400, 403, 404, 503, 0})
+  void failedSharedDownloadLeavesTheSingleRouteUsable(int status) {
+    SERVER.stubFor(
+        get(urlPathEqualTo("/events/messages"))
+            .willReturn(
+                status == 0
+                    ? aResponse().withFault(Fault.EMPTY_RESPONSE)
+                    : ok("a proxy's page").withStatus(status)));
+    ParsedEvent first = SharedDownloadTest.message();
+    SharedDownload shared =
+        SharedDownload.of(List.of(first, SharedDownloadTest.message())).getFirst();
+    files.message(first.original(), okJson("{\"subject\": \"a\"}"));
+    Optional<String> failureBefore = CLIENT.failure();
+
+    assertThat(downloads.sharedMessage(first.original(), new Content.Fields(9), shared)).isEmpty();
+
+    assertThat(CLIENT.failure()).isEqualTo(failureBefore);
+    assertThat(downloads.message(first.original(), new Content.Fields(BYTES))).isPresent();
   }
 
   private OrderLookupFailed failureOfMessage() {

@@ -1,5 +1,9 @@
 package id.kabar.notification.sending;
 
+import static org.springframework.test.util.ReflectionTestUtils.getField;
+import static org.springframework.test.util.ReflectionTestUtils.setField;
+
+import id.kabar.notification.content.compose.EmailInput;
 import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.Claims;
@@ -15,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /** The steps of the send loop, which a test takes one at a time on its own thread. */
@@ -24,8 +29,10 @@ public final class GivenSending {
 
   private final BeanFactory service;
 
-  /** Composed at the claim, so that any steps can come between a draft and its call. */
-  private final Map<ClaimedEmail, Draft> drafts = new HashMap<>();
+  /** Drafts are composed at the claim, so that any steps can come between a draft and its call. */
+  private record Waiting(Job job, @Nullable Draft draft) {}
+
+  private final Map<ClaimedEmail, Waiting> waiting = new HashMap<>();
 
   public GivenSending(BeanFactory service) {
     this.service = service;
@@ -37,14 +44,14 @@ public final class GivenSending {
 
   public List<ClaimedEmail> claim() {
     SendingMode mode = service.getBean(SendingState.class).refresh().mode();
-    List<ClaimedEmail> claimed =
-        Stream.of(Lane.values()).flatMap(lane -> claim(lane, mode).stream()).toList();
-    for (ClaimedEmail email : claimed) {
-      Route route = service.getBean(Routes.class).choose(email);
-      drafts.put(
-          email, service.getBean(Drafts.class).composeAhead(email, route, Integer.MAX_VALUE));
+    List<Job> jobs =
+        Stream.of(Lane.values()).flatMap(lane -> Job.of(claim(lane, mode)).stream()).toList();
+    for (Job job : jobs) {
+      Route route = service.getBean(Routes.class).choose(job.email());
+      Draft draft = service.getBean(Drafts.class).composeAhead(job, route, Integer.MAX_VALUE);
+      waiting.put(job.email(), new Waiting(job, draft));
     }
-    return claimed;
+    return jobs.stream().map(Job::email).toList();
   }
 
   private List<ClaimedEmail> claim(Lane lane, SendingMode mode) {
@@ -70,16 +77,24 @@ public final class GivenSending {
     state.start(); // only for this step, because the loop must stay stopped
     try {
       EmailSender sender = service.getBean(EmailSender.class);
-      Draft draft = drafts.remove(email);
-      Draft unaged =
-          draft == null
-              ? null
-              : new Draft(draft.event(), draft.content(), draft.warnings(), System.nanoTime());
-      result = sender.send(email, route, unaged);
+      Waiting next = unaged(waiting.remove(email));
+      result = sender.send(next.job(), route, next.draft());
     } finally {
       state.stop();
     }
     service.getBean(Dispatcher.class).record(result, route);
+  }
+
+  /** What was fetched ahead stays usable, however long the steps in between have taken. */
+  private static Waiting unaged(Waiting email) {
+    EmailInput input = email.job().input();
+    if (input != null && getField(input.download(), "requestedAt") != null) {
+      setField(input.download(), "requestedAt", System.nanoTime());
+    }
+    Draft draft = email.draft();
+    return draft == null
+        ? email
+        : new Waiting(email.job(), new Draft(draft.content(), draft.warnings(), System.nanoTime()));
   }
 
   public void writeResults() {
