@@ -102,3 +102,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "Sending is suspended until the ledger is verified against Kafka"}
+      - alert: TaskFailing
+        expr: max(notification_tasks_failing) > 0
+        for: 5m
+        labels: {severity: warning, service: notification-service}
+        annotations: {summary: "A periodic task of notification-service keeps failing"}

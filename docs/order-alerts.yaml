@@ -24,3 +24,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "Rows of the shop's outbox have failed, so their customers got no email"}
+      - alert: TaskFailing
+        expr: max(orders_tasks_failing) > 0
+        for: 5m
+        labels: {severity: warning, service: order-service}
+        annotations: {summary: "A periodic task of order-service keeps failing"}

@@ -51,3 +51,8 @@ groups:
         expr: sum(increase(outbox_repeats_total{cause="unsettled"}[15m])) > 1000
         labels: {severity: warning}
         annotations: {summary: "Failed commits are causing duplicate events"}
+      - alert: TaskFailing
+        expr: max(outbox_tasks_failing) > 0
+        for: 5m
+        labels: {severity: warning, service: outbox-relay}
+        annotations: {summary: "A periodic task of outbox-relay keeps failing"}

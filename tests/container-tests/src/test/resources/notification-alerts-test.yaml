@@ -130,3 +130,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "Unusually many addresses were wrong in the last hour"}
+  - name: Tasks keep failing on two instances
+    interval: 1m
+    input_series:
+      - {series: 'notification_tasks_failing{instance="a"}', values: 0 2x9}
+      - {series: 'notification_tasks_failing{instance="b"}', values: 0 0 1x8}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: TaskFailing, exp_alerts: []}
+      - eval_time: 6m
+        alertname: TaskFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: notification-service}
+            exp_annotations: {summary: "A periodic task of notification-service keeps failing"}

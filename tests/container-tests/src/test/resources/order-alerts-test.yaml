@@ -57,3 +57,15 @@ tests:
     alert_rule_test:
       - {eval_time: 10m, alertname: ReportsRejected, exp_alerts: []}
       - {eval_time: 10m, alertname: ShopOutboxFailed, exp_alerts: []}
+  - name: Tasks keep failing on two instances
+    interval: 1m
+    input_series:
+      - {series: 'orders_tasks_failing{instance="a"}', values: 0 2x9}
+      - {series: 'orders_tasks_failing{instance="b"}', values: 0 0 1x8}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: TaskFailing, exp_alerts: []}
+      - eval_time: 6m
+        alertname: TaskFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: order-service}
+            exp_annotations: {summary: "A periodic task of order-service keeps failing"}

@@ -127,3 +127,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "Failed commits are causing duplicate events"}
+  - name: Tasks keep failing on two instances
+    interval: 1m
+    input_series:
+      - {series: 'outbox_tasks_failing{instance="a"}', values: 0 2x9}
+      - {series: 'outbox_tasks_failing{instance="b"}', values: 0 0 1x8}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: TaskFailing, exp_alerts: []}
+      - eval_time: 6m
+        alertname: TaskFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: outbox-relay}
+            exp_annotations: {summary: "A periodic task of outbox-relay keeps failing"}

@@ -10,13 +10,16 @@ import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.PayloadPages;
 import id.kabar.support.database.SqlFile;
 import id.kabar.support.logging.Story;
+import id.kabar.support.tasks.TaskFailed;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -26,18 +29,17 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.support.SendResult;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -47,9 +49,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 class DeadLetterCopies {
 
-  private static final Logger log = LoggerFactory.getLogger(DeadLetterCopies.class);
-
   private static final int BATCH = 100;
+  private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
   private static final String TO_COPY =
       PayloadPages.limited(SqlFile.read(DeadLetterCopies.class, "next-to-copy.sql"));
@@ -65,7 +66,21 @@ class DeadLetterCopies {
   private final NotificationSettings settings;
   private final TransactionTemplate transaction;
   private final Counter unpublished;
-  private long pausedUntil = System.nanoTime();
+
+  /** Null unless the latest attempt failed after it had begun to publish. */
+  private @Nullable Pause pause;
+
+  private record Pause(RuntimeException cause, Duration length, long since) {
+    boolean isOver() {
+      return System.nanoTime() - since >= length.toNanos();
+    }
+  }
+
+  /** The outcome of one batch. */
+  private static final class Attempt {
+    boolean published;
+    @Nullable TaskFailed rejection;
+  }
 
   /** The last id of the previous batch, so that rejected copies do not starve later ones. */
   private long after;
@@ -108,18 +123,42 @@ class DeadLetterCopies {
 
   @Scheduled(fixedDelay = 1_000)
   void copy() {
-    try {
-      while (pausedUntil - System.nanoTime() <= 0
-          && jdbc.sql(ANY_TO_COPY).query(Boolean.class).single()
-          && orders.refreshIfStale() // a copy cannot be erased later
-          && Boolean.TRUE.equals(transaction.execute(status -> copyBatch()))) {}
-    } catch (DataAccessException | TransactionException e) {
-      log.debug("Failed to query the dead letters to copy", e);
+    boolean more = true;
+    while (more && jdbc.sql(ANY_TO_COPY).query(Boolean.class).single()) {
+      if (pause != null && !pause.isOver()) {
+        throw pause.cause(); // a pause is no recovery
+      }
+      if (!orders.refreshIfStale()) { // a copy cannot be erased later
+        throw new TaskFailed("The list of erased orders is not current", true);
+      }
+      more = copyOrPause();
     }
+    pause = null;
+  }
+
+  /** Each attempt that publishes but cannot mark repeats its copies, so its pause doubles. */
+  private boolean copyOrPause() {
+    Duration backoff = settings.deadLetters().publishBackoff();
+    var attempt = new Attempt();
+    boolean more;
+    try {
+      more = transaction.execute(_ -> copyBatch(attempt));
+    } catch (RuntimeException e) {
+      if (attempt.published) {
+        Duration doubled = pause == null ? backoff : pause.length().multipliedBy(2);
+        pause = new Pause(e, Collections.min(List.of(doubled, MAX_BACKOFF)), System.nanoTime());
+      }
+      throw e;
+    }
+    if (attempt.rejection != null) {
+      pause = new Pause(attempt.rejection, backoff, System.nanoTime());
+      throw attempt.rejection;
+    }
+    return more;
   }
 
   /** Returns whether there may be more. */
-  private boolean copyBatch() {
+  private boolean copyBatch(Attempt attempt) {
     String lease = settings.deadLetters().publishTimeout().multipliedBy(2).toMillis() + "ms";
     List<Outgoing> outgoing =
         jdbc.sql(TO_COPY)
@@ -130,19 +169,21 @@ class DeadLetterCopies {
     long bytes =
         outgoing.stream().mapToLong(it -> it.payload == null ? 0 : it.payload.length).sum();
     boolean full = outgoing.size() == BATCH || bytes >= PayloadPages.FULL_BYTES;
+    boolean more = full || after != 0; // earlier copies may have been rejected
     after = full ? outgoing.getLast().id() : 0;
     if (outgoing.isEmpty()) {
-      return false;
+      return more;
     }
-    List<TopicCopy> copies = publish(outgoing);
+    List<TopicCopy> copies = publish(outgoing, attempt);
+    attempt.published = true;
     jdbc.sql(MARK_COPIED).param("copies", Rows.of(copies)).update();
-    if (copies.size() < outgoing.size()) {
-      pausedUntil = System.nanoTime() + settings.deadLetters().publishBackoff().toNanos();
+    if (copies.size() < outgoing.size() && attempt.rejection == null) {
+      attempt.rejection = new TaskFailed("Kafka did not accept all dead letters in time", true);
     }
-    return full;
+    return more;
   }
 
-  private List<TopicCopy> publish(List<Outgoing> outgoing) {
+  private List<TopicCopy> publish(List<Outgoing> outgoing, Attempt attempt) {
     List<TopicCopy> copies = new ArrayList<>();
     long deadline = System.nanoTime() + settings.deadLetters().publishTimeout().toNanos();
     Outgoing deadLetter = outgoing.getFirst();
@@ -162,11 +203,11 @@ class DeadLetterCopies {
                   deadLetter.id(), deadLetter.failedAt(), position.partition(), position.offset()));
           logPublished(deadLetter, position);
         } catch (ExecutionException | TimeoutException e) {
-          notPublished(deadLetter, e);
+          attempt.rejection = notPublished(deadLetter, e);
         }
       }
     } catch (KafkaException | org.springframework.kafka.KafkaException e) {
-      notPublished(deadLetter, e);
+      attempt.rejection = notPublished(deadLetter, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -199,13 +240,20 @@ class DeadLetterCopies {
     }
   }
 
-  private void notPublished(Outgoing deadLetter, Exception e) {
+  private TaskFailed notPublished(Outgoing deadLetter, Exception e) {
     unpublished.increment();
-    log.error(
-        "Failed to copy dead letter {} to {}; retrying: {}",
-        deadLetter.id(),
-        settings.topics().deadLetters(),
-        NestedExceptionUtils.getMostSpecificCause(e).toString());
+    Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
+    boolean rejected =
+        cause instanceof ApiException
+            && !(cause instanceof RetriableException || cause instanceof AuthenticationException);
+    return new TaskFailed(
+        "Failed to copy dead letter "
+            + deadLetter.id()
+            + " to "
+            + deadLetter.topic()
+            + ": "
+            + cause,
+        !rejected);
   }
 
   private Outgoing toOutgoing(ResultSet row) throws SQLException {

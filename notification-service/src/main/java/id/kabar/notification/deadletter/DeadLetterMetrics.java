@@ -3,9 +3,6 @@ package id.kabar.notification.deadletter;
 import id.kabar.support.database.SqlFile;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -13,8 +10,6 @@ import org.springframework.stereotype.Component;
 /** Samples the unresolved dead letters periodically, so that a scrape runs no query. */
 @Component
 class DeadLetterMetrics {
-
-  private static final Logger log = LoggerFactory.getLogger(DeadLetterMetrics.class);
 
   private static final String UNRESOLVED =
       SqlFile.read(DeadLetterMetrics.class, "count-unresolved.sql");
@@ -46,13 +41,13 @@ class DeadLetterMetrics {
   @Scheduled(fixedDelayString = "${notification.dead-letters.sample-interval:15s}")
   void sample() {
     Sample open = UNKNOWN;
+    double needing = Double.NaN;
     try {
       open = jdbc.sql(UNRESOLVED).query(Sample.class).single();
-      needingPerson = queries.countNeedingPerson();
-    } catch (DataAccessException e) {
-      needingPerson = Double.NaN;
-      log.debug("Failed to count the dead letters", e);
+      needing = queries.countNeedingPerson();
+    } finally {
+      latest = open;
+      needingPerson = needing;
     }
-    latest = open;
   }
 }

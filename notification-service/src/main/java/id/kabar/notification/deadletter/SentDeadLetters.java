@@ -2,9 +2,6 @@ package id.kabar.notification.deadletter;
 
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -14,8 +11,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class SentDeadLetters {
-
-  private static final Logger log = LoggerFactory.getLogger(SentDeadLetters.class);
 
   private static final String RESOLVE = SqlFile.read(SentDeadLetters.class, "resolve-sent.sql");
 
@@ -27,17 +22,9 @@ public class SentDeadLetters {
     this.rules = rules;
   }
 
-  public void resolve() {
-    statements.update(RESOLVE, rules.parameters());
-  }
-
   /** As often as the metrics are sampled, so that they count such a dead letter at most once. */
   @Scheduled(fixedDelayString = "${notification.dead-letters.sample-interval:15s}")
-  void resolvePeriodically() {
-    try {
-      resolve();
-    } catch (DataAccessException e) {
-      log.debug("Failed to resolve the dead letters of sent emails", e);
-    }
+  public void resolve() {
+    statements.update(RESOLVE, rules.parameters());
   }
 }

@@ -2,7 +2,6 @@ package id.kabar.notification.inbox;
 
 import id.kabar.notification.provider.EmailProviders;
 import id.kabar.notification.restore.LedgerCheckpoints;
-import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.QueueMetrics;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -42,11 +40,7 @@ class ExpiredEmails {
   /** For those that no claim meets: dead letters, and all emails while sending is suspended. */
   @Scheduled(fixedDelay = 30, timeUnit = TimeUnit.SECONDS)
   void closeAll() {
-    try {
-      while (closeBatch() >= BATCH) {}
-    } catch (DataAccessException e) {
-      log.warn("Failed to close expired emails; retrying: {}", DatabaseErrors.describe(e));
-    }
+    while (closeBatch() >= BATCH) {}
   }
 
   /** Returns how many it closed. */

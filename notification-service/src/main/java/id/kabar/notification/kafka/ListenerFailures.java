@@ -2,9 +2,9 @@ package id.kabar.notification.kafka;
 
 import id.kabar.notification.sending.state.LoopHealth;
 import id.kabar.notification.store.DatabaseErrors;
-import id.kabar.notification.store.FailureStreak;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
+import id.kabar.support.tasks.FailureStreak;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

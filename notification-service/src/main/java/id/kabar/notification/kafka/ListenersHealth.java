@@ -94,6 +94,7 @@ class ListenersHealth implements HealthIndicator {
       waiting = inbox.backlog();
     } catch (DataAccessException e) {
       waiting = null; // reported as NaN rather than as a stale value
+      throw e;
     }
   }
 

@@ -1,10 +1,11 @@
 package id.kabar.notification.orderservice;
 
+import id.kabar.support.tasks.KnownFailure;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A failed request to order-service. The message has the cause and no customer data. */
-public final class OrderServiceException extends RuntimeException {
+public final class OrderServiceException extends RuntimeException implements KnownFailure {
 
   private final int status;
   private final @Nullable String problem;
@@ -44,6 +45,20 @@ public final class OrderServiceException extends RuntimeException {
   /** The HTTP status from order-service, or 0 if there was no usable response. */
   public int status() {
     return status;
+  }
+
+  /** Without valid credentials, all requests fail too. */
+  @Override
+  public boolean isOutage() {
+    return status == 0 || status == 401 || status > 500;
+  }
+
+  /** The message's advice on HTTP 403 concerns reading, whereas tasks also post outcomes. */
+  @Override
+  public String summary() {
+    return status == 403
+        ? "order-service returned HTTP 403; outcomes require the scope orders:correct"
+        : getMessage();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package id.kabar.notification.orderservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsOutcomes whether the table has the column {@code outcome}
  * @param keepsChanges whether it has all of support's corrections and erasures
  * @param recovered the reports, corrections and erasures that the responding instance has recovered
+ * @param failingTasks that instance's periodic tasks that keep failing; only for alerts
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ShopOutbox(
@@ -31,7 +33,9 @@ public record ShopOutbox(
     @Nullable UncheckedPeriod unchecked,
     @Nullable Boolean keepsOutcomes,
     @Nullable Boolean keepsChanges,
-    @Nullable Map<String, Long> recovered) {
+    @Nullable Map<String, Long> recovered,
+    @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) @Schema(hidden = true)
+        @Nullable List<String> failingTasks) {
 
   /** A restore may have lost reports of this period that Kabar can neither recover nor name. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -51,6 +55,6 @@ public record ShopOutbox(
 
   public static ShopOutbox unreadable(String problem) {
     return new ShopOutbox(
-        true, problem, 0, null, false, 0, null, List.of(), null, false, false, null);
+        true, problem, 0, null, false, 0, null, List.of(), null, false, false, null, null);
   }
 }

@@ -10,6 +10,7 @@ import id.kabar.notification.store.PayloadPages;
 import id.kabar.testservers.TestKafka;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -21,13 +22,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /**
  * What the dead-letter topic holds of a record that failed permanently. A copy that the topic does
  * not accept is kept, blocks no others, and is written once.
  */
 @Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
 class DeadLetterCopiesIT extends RunningService {
 
   @Autowired MeterRegistry meters;
@@ -107,6 +112,56 @@ class DeadLetterCopiesIT extends RunningService {
     } finally {
       jdbc.sql("delete from dead_letter where reference like 'large:%'").update();
     }
+  }
+
+  /** Takes over a minute, for which the tasks must fail. */
+  @Test
+  void failingTasksAppearInDoctorWithoutCustomerDataAndRecover(CapturedOutput log) {
+    jdbc.sql(
+            """
+            revoke delete on attention_outcome from current_user;
+            create function refuse_mark() returns trigger language plpgsql as $$ begin raise 'not for ani@example.com'; end $$;
+            create trigger refuse_mark before update of dead_letter_offset on dead_letter for each row execute function refuse_mark();
+            insert into dead_letter (reference, cause, detail, state, attempts, first_failed_at, last_failed_at, record_key, payload, headers)
+            values ('unmarked', 'POISON', 'not JSON', 'OPEN', 1, now(), now(), 'unmarked', 'x', '[]')
+            """)
+        .update();
+    try {
+      eventually().atMost(Duration.ofMinutes(3)).until(() -> failingTasks() == 2);
+
+      assertThat(operator().get("/diagnostics").toString())
+          .contains(
+              "The task AttentionOutcomes.post keeps failing",
+              "permission denied for table attention_outcome",
+              "The task DeadLetterCopies.copy keeps failing",
+              "SQL state P0001")
+          .doesNotContain("ani@");
+      eventually()
+          .untilAsserted(
+              () ->
+                  assertThat(operator().get("/flow").toString())
+                      .contains("UNKNOWN", "TASK_FAILING", "DeadLetterCopies.copy"));
+      assertThat(deadLettersWithKey("unmarked")).as("one per doubled pause").hasSizeBetween(2, 11);
+    } finally {
+      jdbc.sql(
+              """
+              grant delete on attention_outcome to current_user;
+              drop function refuse_mark cascade;
+              delete from dead_letter where reference = 'unmarked'
+              """)
+          .update();
+    }
+
+    eventually().until(() -> failingTasks() == 0);
+    assertThat(operator().get("/diagnostics").toString()).doesNotContain("keeps failing");
+    assertThat(log.getAll())
+        .containsOnlyOnce("Task AttentionOutcomes.post failed")
+        .contains("Task AttentionOutcomes.post works again")
+        .doesNotContain("not for ani@", "scheduled task");
+  }
+
+  private double failingTasks() {
+    return meters.get("notification.tasks.failing").gauge().value();
   }
 
   @Test

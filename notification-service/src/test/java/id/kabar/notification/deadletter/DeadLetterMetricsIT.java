@@ -1,6 +1,7 @@
 package id.kabar.notification.deadletter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -43,7 +44,8 @@ class DeadLetterMetricsIT {
     DeadLetterQueries slow = mock();
     when(slow.countNeedingPerson()).thenThrow(new QueryTimeoutException("too many"));
 
-    new DeadLetterMetrics(store.jdbc, slow, meters).sample();
+    assertThatThrownBy(new DeadLetterMetrics(store.jdbc, slow, meters)::sample)
+        .isInstanceOf(QueryTimeoutException.class);
 
     assertThat(gauge("open")).isEqualTo(2);
     assertThat(gauge("needing_attention")).isNaN();

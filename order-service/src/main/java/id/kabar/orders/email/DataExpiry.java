@@ -4,9 +4,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -17,8 +14,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class DataExpiry {
-
-  private static final Logger log = LoggerFactory.getLogger(DataExpiry.class);
 
   private static final int BATCH = 1000;
 
@@ -43,15 +38,10 @@ class DataExpiry {
 
   @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
   void pruneSecrets() {
-    try {
-      var batch =
-          jdbc.sql(EmailSql.EXPIRE_SECRETS)
-              .param("now", clock.instant().atOffset(ZoneOffset.UTC))
-              .param("limit", BATCH);
-      while (batch.update() == BATCH) {}
-    } catch (DataAccessException e) {
-      log.warn(
-          "Failed to delete expired secrets; retrying: {}", e.getMostSpecificCause().getMessage());
-    }
+    var batch =
+        jdbc.sql(EmailSql.EXPIRE_SECRETS)
+            .param("now", clock.instant().atOffset(ZoneOffset.UTC))
+            .param("limit", BATCH);
+    while (batch.update() == BATCH) {}
   }
 }

@@ -15,9 +15,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.namedparam.SimplePropertySqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -26,8 +23,6 @@ import org.springframework.stereotype.Component;
 /** Keeps the outcome of each email in its rows of the shop's outbox, which outlive a restore. */
 @Component
 public class RowOutcomes {
-
-  private static final Logger log = LoggerFactory.getLogger(RowOutcomes.class);
 
   private static final String KIND = "(sent|failed|discarded|erased)";
   private static final String ID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
@@ -69,8 +64,6 @@ public class RowOutcomes {
   /** Without the column, only a new outcome causes a query, so an idle shop gets none. */
   private volatile boolean added = true;
 
-  private volatile boolean failing;
-
   public RowOutcomes(ShopOutbox outbox, JdbcClient jdbc, ShopOutboxSettings settings) {
     this.outbox = outbox;
     this.jdbc = jdbc;
@@ -108,13 +101,6 @@ public class RowOutcomes {
     }
     try {
       while (outbox.isEnabled() && (added || outbox.keepsOutcomes()) && writeBatch()) {}
-      failing = false;
-    } catch (ShopOutbox.Unavailable | DataAccessException failure) {
-      if (!failing) {
-        log.warn(
-            "Failed to write outcomes to the shop's outbox; retrying. {}", failure.getMessage());
-      }
-      failing = true;
     } finally {
       writing.release();
     }

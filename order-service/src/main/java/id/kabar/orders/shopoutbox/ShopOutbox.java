@@ -14,6 +14,7 @@ import id.kabar.orders.shopoutbox.erasure.ErasableRows;
 import id.kabar.orders.shopoutbox.report.Reports;
 import id.kabar.orders.shopoutbox.table.Ascii;
 import id.kabar.orders.shopoutbox.table.ShopOutboxSql;
+import id.kabar.support.tasks.KnownFailure;
 import jakarta.annotation.PreDestroy;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -82,12 +83,38 @@ public class ShopOutbox implements FailedRows {
   }
 
   /** The message names the cause and the fix. */
-  public static final class Unavailable extends RuntimeException {
+  public static final class Unavailable extends RuntimeException implements KnownFailure {
 
     private static final long serialVersionUID = 1;
 
+    private final String summary;
+    private final boolean outage;
+
     private Unavailable(String message) {
       super(message);
+      this.summary = message;
+      this.outage = true;
+    }
+
+    /** The message of an unexplained failure may quote a row, as that of a trigger does. */
+    private Unavailable(Fault fault) {
+      super(fault.toString());
+      boolean unexplained = fault.kind() == Fault.Kind.FAILING;
+      this.summary =
+          unexplained
+              ? "A statement on kabar_outbox failed; the log of the shop's database has the error"
+              : fault.cause();
+      this.outage = !unexplained && fault.kind() != Fault.Kind.ACCESS_DENIED;
+    }
+
+    @Override
+    public String summary() {
+      return summary;
+    }
+
+    @Override
+    public boolean isOutage() {
+      return outage;
     }
   }
 
@@ -279,7 +306,7 @@ public class ShopOutbox implements FailedRows {
     try {
       return spare.use(work);
     } catch (DataAccessException failure) {
-      throw new Unavailable(Fault.of(failure).toString());
+      throw new Unavailable(Fault.of(failure));
     } finally {
       connections.release();
     }

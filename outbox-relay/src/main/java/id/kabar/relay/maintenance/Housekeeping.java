@@ -6,6 +6,7 @@ import id.kabar.relay.monitoring.OutboxStatus;
 import id.kabar.relay.publish.Broker;
 import id.kabar.relay.publish.RelayMetrics;
 import id.kabar.relay.wakeup.WakeUpListener;
+import id.kabar.support.tasks.PeriodicTasks;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,7 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.DependsOn;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -36,6 +36,7 @@ final class Housekeeping implements SmartLifecycle {
   private final Broker broker;
   private final RelayMetrics metrics;
   private final RelaySettings settings;
+  private final PeriodicTasks policy;
   private volatile boolean running;
 
   Housekeeping(
@@ -43,22 +44,24 @@ final class Housekeeping implements SmartLifecycle {
       OutboxMonitor monitor,
       Broker broker,
       RelayMetrics metrics,
-      RelaySettings settings) {
+      RelaySettings settings,
+      PeriodicTasks policy) {
     this.jdbc = jdbc;
     this.monitor = monitor;
     this.broker = broker;
     this.metrics = metrics;
     this.settings = settings;
+    this.policy = policy;
   }
 
   @Override
   public void start() {
     running = true;
-    every(settings.health().sampleInterval(), "measure the outbox", monitor::measure);
-    every(Duration.ofMillis(500), "replay published events", this::replay);
-    every(settings.topics().refresh(), "describe Kafka topics", broker::refresh);
-    every(Duration.ofMinutes(1), "extend the archive", this::extendArchive);
-    every(Duration.ofHours(1), "prune the archive", this::pruneArchive);
+    every(settings.health().sampleInterval(), "OutboxMonitor.measure", monitor::measure);
+    every(Duration.ofMillis(500), "Housekeeping.replay", this::replay);
+    every(settings.topics().refresh(), "Broker.refresh", broker::refresh);
+    every(Duration.ofMinutes(1), "Housekeeping.extendArchive", this::extendArchive);
+    every(Duration.ofHours(1), "Housekeeping.pruneArchive", this::pruneArchive);
   }
 
   @Override
@@ -72,32 +75,10 @@ final class Housekeeping implements SmartLifecycle {
     return running;
   }
 
-  /**
-   * Logs only the first of several failures in a row.
-   *
-   * @param name completes the sentence "Failed to …"
-   */
-  @SuppressWarnings("FutureReturnValueIgnored") // the task logs its own failures
+  @SuppressWarnings("FutureReturnValueIgnored") // the policy handles failures
   private void every(Duration pause, String name, Runnable task) {
-    boolean[] failing = {false};
     tasks.scheduleWithFixedDelay(
-        () -> {
-          try {
-            task.run();
-            failing[0] = false;
-          } catch (RuntimeException e) {
-            if (!failing[0] && !tasks.isShutdown()) {
-              log.warn(
-                  "Failed to {}; retrying: {}",
-                  name,
-                  NestedExceptionUtils.getMostSpecificCause(e).getMessage());
-            }
-            failing[0] = true;
-          }
-        },
-        0,
-        pause.toMillis(),
-        TimeUnit.MILLISECONDS);
+        () -> policy.run(name, task), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Queries nothing unless the last measurement found a running replay. */

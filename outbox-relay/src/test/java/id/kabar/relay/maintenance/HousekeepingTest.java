@@ -9,6 +9,7 @@ import static org.mockito.Mockito.when;
 import id.kabar.relay.Settings;
 import id.kabar.relay.monitoring.OutboxMonitor;
 import id.kabar.relay.publish.Broker;
+import id.kabar.support.tasks.PeriodicTasks;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.mockito.stubbing.Answer;
@@ -31,7 +32,8 @@ class HousekeepingTest {
             monitor,
             broker,
             mock(),
-            Settings.of("topics.refresh=1ms"));
+            Settings.of("topics.refresh=1ms"),
+            new PeriodicTasks(System::nanoTime));
 
     housekeeping.start();
 

@@ -3,6 +3,7 @@ package id.kabar.model;
 import static org.mockito.Mockito.mock;
 import static org.springframework.scheduling.config.TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
 
+import id.kabar.support.tasks.TaskFailure;
 import jakarta.servlet.Filter;
 import java.lang.reflect.Method;
 import java.net.URI;
@@ -139,11 +140,19 @@ final class SteppedService implements AutoCloseable {
                 .filter(
                     method -> method.isAnnotationPresent(Scheduled.class) && selected.test(type))
                 .sorted(Comparator.comparing(Method::getName))
-                .forEach(
-                    method -> {
-                      ReflectionUtils.makeAccessible(method);
-                      ReflectionUtils.invokeMethod(method, context.getBean(name));
-                    }));
+                .forEach(method -> run(method, context.getBean(name))));
+  }
+
+  /** A task may fail only because the model has made a server unavailable. */
+  private static void run(Method task, Object component) {
+    ReflectionUtils.makeAccessible(task);
+    try {
+      ReflectionUtils.invokeMethod(task, component);
+    } catch (RuntimeException e) {
+      if (TaskFailure.of(e).kind() != TaskFailure.Kind.OUTAGE) {
+        throw e;
+      }
+    }
   }
 
   void runScheduled(String className) {

@@ -102,6 +102,11 @@ enum Alert {
       "Reconciliation fails",
       "Fix the cause that `kabar reconcile` shows. Reconciliation resumes automatically.",
       "Late and missing emails can be detected again"),
+  TASK_FAILING(
+      5,
+      "A periodic task keeps failing",
+      "Fix the cause that the overview and the service's log show. The task is retried automatically.",
+      "The periodic tasks work again"),
   BOUNCES_UNREADABLE(
       15,
       "The mailbox of bounces cannot be read",

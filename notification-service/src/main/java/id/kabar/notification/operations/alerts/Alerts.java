@@ -2,17 +2,13 @@ package id.kabar.notification.operations.alerts;
 
 import id.kabar.notification.operations.alerts.Incidents.Message;
 import id.kabar.notification.orderservice.RejectedReports;
-import id.kabar.notification.store.DatabaseErrors;
+import id.kabar.support.tasks.PeriodicTasks;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionException;
 
 /**
  * Observes the conditions and posts each message at least once. The tasks are separate, so that a
@@ -30,7 +26,6 @@ class Alerts {
   private final Incidents incidents;
   private final ChatWebhook webhook;
   private final DatabaseOutage outage;
-  private final Set<String> failingTasks = ConcurrentHashMap.newKeySet();
 
   Alerts(
       SendingConditions sending,
@@ -52,17 +47,15 @@ class Alerts {
   @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
   void observeEmails() {
     run(
-        "check the alerts about sending",
-        () -> sending.observe().conditions().forEach(this::record));
-    run("check the alerts about emails", () -> failures.ofEmails().forEach(this::record));
-    run("count the refused emails", incidents::mentionRefusedEmails);
-    run("check the last backup", () -> record(backup.observe()));
+        () -> sending.observe().conditions().forEach(this::record),
+        () -> failures.ofEmails().forEach(this::record),
+        incidents::mentionRefusedEmails,
+        () -> record(backup.observe()));
   }
 
   @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
   void observeOrders() {
-    run("check the alerts about orders", () -> arrival.observe().forEach(this::record));
-    run("check the alerts about rejections", this::observeRejections);
+    run(() -> arrival.observe().forEach(this::record), this::observeRejections);
   }
 
   private void observeRejections() {
@@ -86,8 +79,7 @@ class Alerts {
   /** One message per run, because Slack accepts about one per second. */
   @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
   void postNext() {
-    run("post alerts", () -> outage.watch(() -> incidents.claim().ifPresent(this::post)));
-    run("post the alert about the database", outage::postIfDue);
+    run(() -> outage.watch(() -> incidents.claim().ifPresent(this::post)), outage::postIfDue);
   }
 
   /** Posted before recorded: a crash in between repeats the message; the reverse would lose it. */
@@ -108,18 +100,9 @@ class Alerts {
     outage.watch(() -> incidents.record(observed));
   }
 
-  private void run(String name, Runnable task) {
-    if (!webhook.isConfigured()) {
-      return;
-    }
-    try {
-      task.run();
-      failingTasks.remove(name);
-    } catch (DataAccessException | TransactionException e) {
-
-      if (failingTasks.add(name)) {
-        log.warn("Failed to {}: {}; retrying", name, DatabaseErrors.describe(e));
-      }
+  private void run(Runnable... steps) {
+    if (webhook.isConfigured()) {
+      PeriodicTasks.runIndependently(steps);
     }
   }
 }

@@ -1,5 +1,7 @@
 package id.kabar.notification.operations.alerts;
 
+import static java.util.Objects.requireNonNullElse;
+
 import id.kabar.notification.kafka.ListenerFailures;
 import id.kabar.notification.kafka.Topics;
 import id.kabar.notification.orderservice.OrderDirectory;
@@ -9,6 +11,7 @@ import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.ShopOutbox;
 import id.kabar.notification.recovery.reconciliation.OverdueEvents;
 import id.kabar.notification.store.Overdue;
+import id.kabar.support.tasks.PeriodicTasks;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,7 @@ record ArrivalConditions(
     OrderDirectory directory,
     ListenerFailures listeners,
     Topics topics,
+    PeriodicTasks tasks,
     Clock clock) {
 
   /** False if the settings leave a part of the way unobserved. */
@@ -41,14 +45,19 @@ record ArrivalConditions(
             .delaying(null));
     Observation listening = Observation.ofLoop(Alert.LISTENER_FAILING, listeners.failures());
     found.add(listening);
+    ShopOutbox table;
     try {
-      found.addAll(ofShopOutbox(shopOutbox()));
+      table = shopOutbox();
     } catch (OrderServiceException e) {
       found.add(orderService(true).delaying(null, e.getMessage()));
       return found; // reconciliation fails for the same cause
     }
+    found.addAll(ofShopOutbox(table));
     found.add(orderService(false));
     found.add(reconciliation());
+    if (table.problem() == null) { // tasks fail for the same cause
+      found.add(ofTasks(requireNonNullElse(table.failingTasks(), List.of())));
+    }
     found.addAll(ofOutbox());
     if (!listening.holds()) { // one incident for one cause
       events.unreadFor(Flow.LATE_AFTER).ifPresent(late -> found.add(of(Alert.EVENTS_UNREAD, late)));
@@ -72,6 +81,21 @@ record ArrivalConditions(
     Optional<String> failure = events.reconciliationFailure();
     String cause = failure.map(why -> effect + " " + why).orElse(effect);
     return new Observation(Alert.RECONCILIATION_FAILING, failure.isPresent(), effect, cause, null);
+  }
+
+  private Observation ofTasks(List<String> ofOrderService) {
+    List<String> failing =
+        Stream.concat(
+                ofOrderService.stream().map("order-service: "::concat),
+                tasks.failing().stream().map("notification-service: "::concat))
+            .toList();
+    String count = "Failing tasks: " + failing.size() + ".";
+    return new Observation(
+        Alert.TASK_FAILING,
+        !failing.isEmpty(),
+        count,
+        count + " " + String.join(" ", failing),
+        null);
   }
 
   /**

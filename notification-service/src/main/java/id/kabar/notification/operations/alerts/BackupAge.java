@@ -4,8 +4,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -18,7 +16,6 @@ class BackupAge {
   /** A daily backup may take two hours longer than the previous one. */
   static final Duration OVERDUE_AFTER = Duration.ofHours(26);
 
-  private static final Logger log = LoggerFactory.getLogger(BackupAge.class);
   private static final String AGE =
       "select coalesce(extract(epoch from now() - max(completed_at)), 0)::bigint from last_backup";
 
@@ -47,7 +44,7 @@ class BackupAge {
       sampledSeconds = (double) read().toSeconds();
     } catch (DataAccessException e) {
       sampledSeconds = Double.NaN;
-      log.debug("Failed to read the time of the last backup", e);
+      throw e;
     }
   }
 

@@ -3,7 +3,6 @@ package id.kabar.notification.operations.alerts;
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.store.Cause;
-import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import io.micrometer.core.instrument.Gauge;
@@ -14,8 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -25,7 +22,6 @@ import org.springframework.stereotype.Component;
 @Component
 class FailureMetrics {
 
-  private static final Logger log = LoggerFactory.getLogger(FailureMetrics.class);
   private static final String FAILED = SqlFile.read(FailureMetrics.class, "failed-emails.sql");
   private static final String SENT =
       "select count(*) from (select from processed_event where state = 'SENT' and sent_at > now() - interval '1 hour' limit :limit) sent";
@@ -82,10 +78,8 @@ class FailureMetrics {
       latest =
           sum(statements.query(FAILED, rules.parameters(), new DataClassRowMapper<>(Group.class)));
     } catch (DataAccessException e) {
-      if (latest != null) {
-        log.warn("Failed to count the emails that need attention: {}", DatabaseErrors.describe(e));
-      }
       latest = null;
+      throw e;
     }
   }
 

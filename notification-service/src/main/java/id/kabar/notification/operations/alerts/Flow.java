@@ -34,10 +34,13 @@ record Flow(
   private static final Set<Alert> BEFORE_SEARCH =
       Set.of(Alert.SHOP_OUTBOX_LATE, Alert.SHOP_OUTBOX_UNREADABLE, Alert.ORDER_SERVICE_UNAVAILABLE);
 
+  /** While one of these holds, Kabar cannot rule out a delay. */
+  private static final Set<Alert> DOUBTS = Set.of(Alert.RECONCILIATION_FAILING, Alert.TASK_FAILING);
+
   enum State {
     FLOWING,
     DELAYED,
-    /** A check has failed. */
+    /** A check has failed, or a periodic task keeps failing. */
     UNKNOWN,
     /** No delay was found, but the settings turn a check off. */
     PARTLY_CHECKED
@@ -75,13 +78,14 @@ record Flow(
           failed,
           delays.stream().map(Cause::of).toList());
     }
-    return observed.stream()
-        .filter(each -> each.alert() == Alert.RECONCILIATION_FAILING && each.holds())
-        .map(each -> new Flow(State.UNKNOWN, now, false, failed, List.of(Cause.of(each))))
-        .findFirst()
-        .orElse(
-            new Flow(
-                complete ? State.FLOWING : State.PARTLY_CHECKED, null, false, failed, List.of()));
+    List<Cause> doubts =
+        observed.stream()
+            .filter(each -> DOUBTS.contains(each.alert()) && each.holds())
+            .map(Cause::of)
+            .toList();
+    return doubts.isEmpty()
+        ? new Flow(complete ? State.FLOWING : State.PARTLY_CHECKED, null, false, failed, doubts)
+        : new Flow(State.UNKNOWN, now, false, failed, doubts);
   }
 
   static Flow unknown(Instant since, String detail) {

@@ -16,7 +16,11 @@ record FlowDiagnostic(FlowMonitor monitor, Messages messages) implements Diagnos
 
   /** Their own checks decide whether they are errors: a pause, for example, is none. */
   private static final Set<Alert> RATED_ELSEWHERE =
-      EnumSet.of(Alert.SENDING_SUSPENDED, Alert.LEDGER_NOT_VERIFIED, Alert.SHOP_OUTBOX_LATE);
+      EnumSet.of(
+          Alert.SENDING_SUSPENDED,
+          Alert.LEDGER_NOT_VERIFIED,
+          Alert.SHOP_OUTBOX_LATE,
+          Alert.TASK_FAILING);
 
   @Override
   public String name() {

@@ -130,7 +130,8 @@ class Messages {
           KAFKA_UNAVAILABLE,
           SHOP_OUTBOX_LATE,
           SHOP_OUTBOX_UNREADABLE,
-          RECONCILIATION_FAILING ->
+          RECONCILIATION_FAILING,
+          TASK_FAILING ->
           "Customers' emails " + (observation.delay() == null ? "may be" : "are") + " delayed";
     };
   }

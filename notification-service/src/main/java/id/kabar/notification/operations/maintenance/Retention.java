@@ -1,9 +1,12 @@
 package id.kabar.notification.operations.maintenance;
 
 import id.kabar.notification.kafka.Topics;
+import id.kabar.support.tasks.TaskFailed;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -29,12 +32,14 @@ class Retention {
     try {
       rows += pruning.pruneLedger(topics.retention());
     } catch (KafkaException e) {
-      log.warn(
-          "Failed to read the topics' retention, which requires DescribeConfigs; not pruning the ledger: {}",
-          e.toString());
-    }
-    if (rows > 0) {
-      log.info("Pruned {} rows that were past their retention", rows);
+      throw new TaskFailed(
+          "The ledger is not pruned without the topics' retention, which requires DescribeConfigs: "
+              + NestedExceptionUtils.getMostSpecificCause(e),
+          !(e instanceof AuthorizationException));
+    } finally {
+      if (rows > 0) {
+        log.info("Pruned {} rows that were past their retention", rows);
+      }
     }
   }
 }

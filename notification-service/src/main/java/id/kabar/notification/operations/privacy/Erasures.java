@@ -7,7 +7,6 @@ import id.kabar.notification.orderservice.CorrectedOrderTasks.FormerAddress;
 import id.kabar.notification.orderservice.CorrectedOrders;
 import id.kabar.notification.orderservice.ErasedPayload;
 import id.kabar.notification.orderservice.Listing;
-import id.kabar.notification.store.DatabaseErrors;
 import id.kabar.notification.store.PayloadPages;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.addresses.MailboxAddress;
@@ -26,9 +25,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -39,8 +35,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class Erasures {
-
-  private static final Logger log = LoggerFactory.getLogger(Erasures.class);
 
   private static final String WAITING = SqlFile.read(Erasures.class, "waiting-emails.sql");
   private static final String DEAD_LETTERS = SqlFile.read(Erasures.class, "dead-letters.sql");
@@ -111,13 +105,9 @@ class Erasures {
    */
   @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
   void reapply() {
-    try {
-      orders.refresh();
-      tasks.runErasures(this::eraseListed);
-      tasks.runFormerAddresses(this::eraseFormerAddress);
-    } catch (DataAccessException e) {
-      log.warn("Failed to apply the erasures; retrying: {}", DatabaseErrors.describe(e));
-    }
+    orders.refresh();
+    tasks.runErasures(this::eraseListed);
+    tasks.runFormerAddresses(this::eraseFormerAddress);
   }
 
   /** Returns the ids that still have a waiting email, which a shared refusal may yet delay. */

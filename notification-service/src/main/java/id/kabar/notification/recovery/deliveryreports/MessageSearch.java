@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionException;
 
 /**
  * Searches the provider's records for emails whose outcome is unknown. Finding one marks it sent.
@@ -48,13 +46,8 @@ class MessageSearch {
     if (providers.isEmpty()) {
       return;
     }
-    try {
-      List<UUID> events = claim(BATCH_SIZE);
-      providers.forEach(provider -> search(provider, events));
-    } catch (DataAccessException | TransactionException e) {
-      log.warn(
-          "Failed to resolve unknown outcomes; retrying: {}", e.getMostSpecificCause().toString());
-    }
+    List<UUID> events = claim(BATCH_SIZE);
+    providers.forEach(provider -> search(provider, events));
   }
 
   /** Returns emails with an unknown outcome whose search is due, and schedules their next one. */

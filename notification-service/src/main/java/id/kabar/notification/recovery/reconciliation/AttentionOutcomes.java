@@ -2,30 +2,24 @@ package id.kabar.notification.recovery.reconciliation;
 
 import id.kabar.notification.deadletter.DeadLetterRules;
 import id.kabar.notification.orderservice.OrderServiceClient;
-import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.tasks.PeriodicTasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Posts which emails need a person to order-service, for the rows of the shop's outbox. */
 @Component
 class AttentionOutcomes {
-
-  private static final Logger log = LoggerFactory.getLogger(AttentionOutcomes.class);
 
   private static final int BATCH = 500;
   private static final String NOTE = SqlFile.read(AttentionOutcomes.class, "note-attention.sql");
@@ -48,7 +42,6 @@ class AttentionOutcomes {
   private final DeadLetterRules rules;
   private final FinishedEmails finished;
   private final Semaphore posting = new Semaphore(1);
-  private volatile boolean failing;
 
   AttentionOutcomes(
       QueueStatements statements,
@@ -72,20 +65,16 @@ class AttentionOutcomes {
     }
     try {
       statements.update(LIMIT_BACKLOG, Map.of());
-      if (statements.update(NOTE, rules.parameters()) > 0) {
-        finished.post(); // first, or a discarded email's row would briefly have no outcome
-      }
-      while (locked.post(this::postBatch)) {}
-      failing = false;
-    } catch (OrderServiceException | DataAccessException | TransactionException e) {
-      if (!failing) {
-        log.warn(
-            "Failed to post which emails need a person, which requires the scope orders:correct; retrying: {}",
-            e instanceof OrderServiceException rejected && rejected.status() != 0
-                ? "HTTP " + rejected.status()
-                : Reconciler.causeOf(e));
-      }
-      failing = true;
+      boolean changed = statements.update(NOTE, rules.parameters()) > 0;
+      PeriodicTasks.runIndependently(
+          () -> {
+            if (changed) {
+              finished.post(); // first, or a discarded email's row would briefly have no outcome
+            }
+          },
+          () -> {
+            while (locked.post(this::postBatch)) {}
+          });
     } finally {
       posting.release();
     }

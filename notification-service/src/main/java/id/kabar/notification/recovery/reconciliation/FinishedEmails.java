@@ -10,20 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Posts the outcomes of finished emails to order-service, for the rows of the shop's outbox. */
 @Component
 class FinishedEmails {
-
-  private static final Logger log = LoggerFactory.getLogger(FinishedEmails.class);
 
   private static final int BATCH = 500;
   private static final String TAKE = SqlFile.read(FinishedEmails.class, "take-finished-emails.sql");
@@ -38,7 +32,6 @@ class FinishedEmails {
   private final LockedBatch locked;
   private final LedgerCheckpoints checkpoints;
   private final OrderServiceClient orders;
-  private volatile boolean failing;
 
   FinishedEmails(
       QueueStatements statements,
@@ -56,15 +49,8 @@ class FinishedEmails {
     try {
       while (locked.post(this::postBatch)) {}
     } catch (OrderServiceException e) {
-      if (!failing) {
-        log.warn(
-            "Failed to post the outcomes of emails, which requires the scope orders:correct; retrying: {}",
-            e.status() == 0 ? e.getMessage() : "HTTP " + e.status());
-      }
-      failing = true;
       statements.update(LIMIT_BACKLOG, Map.of());
-    } catch (DataAccessException | TransactionException e) {
-      log.debug("Failed to read the outcomes of emails", e);
+      throw e;
     }
   }
 
@@ -77,7 +63,6 @@ class FinishedEmails {
     if (!known.isEmpty()) {
       known.forEach(each -> events.add(each.eventId()));
       orders.post(Map.of("outcomes", known), Duration.ofSeconds(3), "/email-outcomes");
-      failing = false;
     }
     return batch.size() == BATCH;
   }

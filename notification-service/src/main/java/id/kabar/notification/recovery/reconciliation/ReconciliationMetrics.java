@@ -10,8 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -20,8 +18,6 @@ import org.springframework.transaction.TransactionException;
 /** Exports the report as gauges. It is sampled periodically, not per scrape; NaN means unknown. */
 @Component
 class ReconciliationMetrics {
-
-  private static final Logger log = LoggerFactory.getLogger(ReconciliationMetrics.class);
 
   private static final Map<String, ToLongFunction<Balance>> OUTCOMES =
       Map.of(
@@ -72,10 +68,8 @@ class ReconciliationMetrics {
     try {
       latest = reports.of(null, null);
     } catch (DataAccessException | TransactionException e) {
-      if (latest != null) {
-        log.warn("Failed to read the reconciliation balance: {}", Reconciler.causeOf(e));
-      }
       latest = null;
+      throw e;
     }
   }
 

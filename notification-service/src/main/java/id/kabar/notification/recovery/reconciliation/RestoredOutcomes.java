@@ -1,10 +1,8 @@
 package id.kabar.notification.recovery.reconciliation;
 
 import id.kabar.notification.event.Rows;
-import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderService;
 import id.kabar.notification.orderservice.OrderServiceClient;
-import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.orderservice.ShopOutbox;
 import id.kabar.notification.recovery.reconciliation.AttentionOutcomes.Attention;
 import id.kabar.notification.recovery.reconciliation.FinishedEmails.Outcome;
@@ -14,19 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** After a restore, copies the outcomes from the shop's outbox; a trigger settles their emails. */
 @Component
 class RestoredOutcomes {
-
-  private static final Logger log = LoggerFactory.getLogger(RestoredOutcomes.class);
 
   private static final String WANTED =
       "select wanted_at::text || ledger_server() from outcome_recovery where wanted_at is not null";
@@ -69,17 +61,10 @@ class RestoredOutcomes {
   /** Safe to repeat, and to run on several instances. */
   @Scheduled(fixedDelay = 1_000)
   void read() {
-    try {
-      for (String wanted : statements.query(WANTED, Map.of(), (row, _) -> row.getString(1))) {
-        if (copy(orders.shopOutbox())) {
-          statements.update(FINISH, Map.of("wanted", wanted));
-        }
+    for (String wanted : statements.query(WANTED, Map.of(), (row, _) -> row.getString(1))) {
+      if (copy(orders.shopOutbox())) {
+        statements.update(FINISH, Map.of("wanted", wanted));
       }
-    } catch (OrderLookupFailed
-        | OrderServiceException
-        | DataAccessException
-        | TransactionException e) {
-      log.debug("Failed to read the outcomes; reconciliation stays STARTING", e);
     }
   }
 

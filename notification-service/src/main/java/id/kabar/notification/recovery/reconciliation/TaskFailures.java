@@ -1,6 +1,6 @@
 package id.kabar.notification.recovery.reconciliation;
 
-import id.kabar.notification.store.FailureStreak;
+import id.kabar.support.tasks.FailureStreak;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

@@ -3,9 +3,6 @@ package id.kabar.notification.recovery.redelivery;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -15,8 +12,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class ReplayAudit {
-
-  private static final Logger log = LoggerFactory.getLogger(ReplayAudit.class);
 
   private static final String AUDIT = SqlFile.read(ReplayAudit.class, "audit-replays.sql");
 
@@ -28,11 +23,6 @@ class ReplayAudit {
 
   @Scheduled(fixedDelay = 5_000)
   void auditReachedItems() {
-    try {
-      statements.update(AUDIT, Map.of());
-    } catch (DataAccessException e) {
-      log.warn(
-          "Failed to audit the replay jobs; retrying: {}", e.getMostSpecificCause().toString());
-    }
+    statements.update(AUDIT, Map.of());
   }
 }

@@ -1,7 +1,7 @@
 package id.kabar.notification.sending.state;
 
 import id.kabar.notification.store.DatabaseErrors;
-import id.kabar.notification.store.FailureStreak;
+import id.kabar.support.tasks.FailureStreak;
 import java.util.List;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;

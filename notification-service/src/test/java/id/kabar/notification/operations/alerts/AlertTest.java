@@ -35,6 +35,7 @@ class AlertTest {
           case LEDGER_NOT_VERIFIED -> rule("notification", "LedgerNotVerified");
           case EVENTS_MISSING -> rule("notification", "EventsMissing");
           case RECONCILIATION_FAILING -> rule("notification", "ReconciliationFailing");
+          case TASK_FAILING -> rule("notification", "TaskFailing");
           case BOUNCES_UNREADABLE -> rule("notification", "BouncesUnreadable");
           case REPORTS_REJECTED -> rule("order", "ReportsRejected");
           case SHOP_OUTBOX_LATE -> rule("order", "ShopOutboxLate");

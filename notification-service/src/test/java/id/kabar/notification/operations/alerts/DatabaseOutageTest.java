@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.RefusedEmails;
 import id.kabar.notification.settings.GivenSettings;
+import id.kabar.support.tasks.PeriodicTasks;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Instant;
@@ -31,6 +32,7 @@ class DatabaseOutageTest {
   private final Incidents incidents = mock();
   private final FailureConditions failures = mock();
   private final FailedCalls failedCalls = mock();
+  private final PeriodicTasks tasks = new PeriodicTasks(System::nanoTime);
   private Instant now = Instant.parse("2027-01-01T10:00:00Z");
   private final Alerts alerts =
       new Alerts(
@@ -156,8 +158,8 @@ class DatabaseOutageTest {
 
   private void runFor(int seconds) {
     for (int passed = 0; passed < seconds; passed += 5) {
-      alerts.observeEmails();
-      alerts.postNext();
+      tasks.run("observeEmails", alerts::observeEmails);
+      tasks.run("postNext", alerts::postNext);
       now = now.plusSeconds(5);
     }
   }

@@ -33,12 +33,14 @@ import id.kabar.notification.settings.GivenSettings;
 import id.kabar.notification.store.Overdue;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
+import id.kabar.support.tasks.PeriodicTasks;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,6 +49,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.QueryTimeoutException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 class FlowMonitorTest {
 
@@ -67,12 +71,13 @@ class FlowMonitorTest {
   private final SendLoopHealth loop = mock();
   private final ListenerFailures listeners = mock();
   private final Topics topics = mock();
+  private final PeriodicTasks tasks = mock();
   private final Clock clock = mock();
   private final MeterRegistry meters = new SimpleMeterRegistry();
   private final SendingConditions ofSending =
       new SendingConditions(sending, routes, inbox, failedCalls, ledger, loop);
   private final ArrivalConditions ofArrival =
-      new ArrivalConditions(events, orders, directory, listeners, topics, clock);
+      new ArrivalConditions(events, orders, directory, listeners, topics, tasks, clock);
   private final Messages messages =
       new Messages(new AlertSettings(null, "http://localhost"), "", GivenSettings.email());
   private FlowMonitor monitor;
@@ -117,6 +122,9 @@ class FlowMonitorTest {
           timeout no-orders,  DELAYED,        ORDER_SERVICE_UNAVAILABLE,  0, true,  ERROR
           no-connection,      DELAYED,        ORDER_SERVICE_UNAVAILABLE,  0, true,  ERROR
           failing,            UNKNOWN,        RECONCILIATION_FAILING,     0, false, ERROR
+          task,               UNKNOWN,        TASK_FAILING,               0, false, WARNING
+          orders-task,        UNKNOWN,        TASK_FAILING,               0, false, WARNING
+          task no-connection, DELAYED,        ORDER_SERVICE_UNAVAILABLE,  0, true,  ERROR
           no-database,        UNKNOWN,        ,                           0, true,  ERROR
           disabled,           PARTLY_CHECKED, ,                            , false, WARNING
           disabled pause,     DELAYED,        SENDING_SUSPENDED,         90, false, WARNING
@@ -277,6 +285,21 @@ class FlowMonitorTest {
   }
 
   @Test
+  void failingTasksOfBothServicesAreOneAlertWhoseCausesOnlyOperatorsSee() {
+    given("task");
+    given("orders-task");
+
+    assertThat(ofArrival.observe())
+        .filteredOn(Observation::holds)
+        .singleElement()
+        .returns("Failing tasks: 2.", Observation::detail)
+        .extracting(Observation::cause)
+        .asString()
+        .contains("order-service: No grant.", "notification-service: It was denied.");
+    assertThat(JsonMapper.shared().writeValueAsString(withFailingTask())).doesNotContain("grant");
+  }
+
+  @Test
   void staleCheckCountsAsUnknown() {
     monitor.refresh();
     assertThat(gauge("flowing")).isOne();
@@ -315,6 +338,8 @@ class FlowMonitorTest {
           when(events.unpublishedFor(Flow.LATE_AFTER)).thenReturn(Optional.of(LATE));
       case "failing" ->
           when(events.reconciliationFailure()).thenReturn(Optional.of("Kafka does not respond"));
+      case "task" -> when(tasks.failing()).thenReturn(List.of("It was denied."));
+      case "orders-task" -> when(orders.shopOutbox()).thenReturn(withFailingTask());
       case "no-kafka" -> when(topics.areUnreachable()).thenReturn(true);
       case "disabled" -> when(events.areTracked()).thenReturn(false);
       case "late-rows" -> when(orders.shopOutbox()).thenReturn(withFailedRows(true));
@@ -354,6 +379,13 @@ class FlowMonitorTest {
   }
 
   private static ShopOutbox withFailedRows(boolean late) {
-    return new ShopOutbox(true, null, 9, 90L, late, 2, 5L, List.of(), null, true, true, null);
+    return new ShopOutbox(true, null, 9, 90L, late, 2, 5L, List.of(), null, true, true, null, null);
+  }
+
+  private static ShopOutbox withFailingTask() {
+    return JsonMapper.builder()
+        .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+        .build()
+        .convertValue(Map.of("failingTasks", List.of("No grant.")), ShopOutbox.class);
   }
 }

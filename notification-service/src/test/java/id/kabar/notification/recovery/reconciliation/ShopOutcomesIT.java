@@ -10,6 +10,7 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 import static id.kabar.notification.store.GivenStore.id;
 import static id.kabar.notification.store.GivenStore.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -20,7 +21,9 @@ import id.kabar.notification.event.NewEmail;
 import id.kabar.notification.inbox.Erased;
 import id.kabar.notification.operations.maintenance.Pruning;
 import id.kabar.notification.orderservice.GivenClient;
+import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.orderservice.OrderServiceClient;
+import id.kabar.notification.orderservice.OrderServiceException;
 import id.kabar.notification.recovery.redelivery.Redeliveries;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
@@ -41,6 +44,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -94,12 +99,14 @@ class ShopOutcomesIT {
   void outcomeIsPostedAgainAfterALatePostOfALostTransaction() {
     send(email);
 
-    new FinishedEmails(
-            store.statements,
-            store.component(TransactionTemplate.class),
-            store.checkpoints,
-            overtakenBy("delete from finished_email"))
-        .post();
+    assertThatThrownBy(
+            new FinishedEmails(
+                    store.statements,
+                    store.component(TransactionTemplate.class),
+                    store.checkpoints,
+                    overtakenBy("delete from finished_email"))
+                ::post)
+        .isInstanceOfAny(DataAccessException.class, TransactionException.class);
 
     assertThat(posted()).isEqualTo(Map.of(id(email), "sent"));
   }
@@ -109,14 +116,16 @@ class ShopOutcomesIT {
     store.enqueue(email);
     store.deadLetter(store.claimOnly(email), Cause.REJECTED);
 
-    new AttentionOutcomes(
-            store.statements,
-            store.component(TransactionTemplate.class),
-            store.checkpoints,
-            overtakenBy("delete from attention_outcome; delete from dead_letter"),
-            store.component(DeadLetterRules.class),
-            finished)
-        .post();
+    assertThatThrownBy(
+            new AttentionOutcomes(
+                    store.statements,
+                    store.component(TransactionTemplate.class),
+                    store.checkpoints,
+                    overtakenBy("delete from attention_outcome; delete from dead_letter"),
+                    store.component(DeadLetterRules.class),
+                    finished)
+                ::post)
+        .isInstanceOfAny(DataAccessException.class, TransactionException.class);
     attention.post();
 
     assertThat(orders.findAll(postRequestedFor(urlEqualTo(ATTENTION))))
@@ -232,7 +241,11 @@ class ShopOutcomesIT {
     send(email);
     var rejection =
         orders.stubFor(post("/email-outcomes").willReturn(okJson("{}").withStatus(status)));
-    assertThat(posted()).containsOnlyKeys(id(email));
+    assertThatThrownBy(finished::post)
+        .isInstanceOfSatisfying(
+            OrderServiceException.class,
+            failure -> assertThat(failure.isOutage()).isEqualTo(status == 503));
+    orders.resetRequests();
 
     orders.removeStub(rejection);
 
@@ -359,7 +372,7 @@ class ShopOutcomesIT {
     rewind();
     store.run("update ledger_checkpoint set lost_until = null");
     orders.stubFor(get("/shop-outbox").willReturn(okJson("{}").withStatus(404)));
-    restored.read();
+    assertThatThrownBy(restored::read).isInstanceOf(OrderLookupFailed.class);
     table("\"problem\":\"unreachable\"");
 
     restored.read();
@@ -495,15 +508,18 @@ class ShopOutcomesIT {
   @Test
   void rejectedAttentionIsRepeatedAndDelaysNoFinishedEmail() {
     NewEmail later = receipt();
-    orders.stubFor(post(ATTENTION).willReturn(okJson("{}").withStatus(404)));
+    var rejection = orders.stubFor(post(ATTENTION).willReturn(okJson("{}").withStatus(404)));
     fail(email, Cause.REJECTED);
-    assertPostsAttention("REJECTED");
+    assertThatThrownBy(attention::post).isInstanceOf(OrderServiceException.class);
+    assertThat(attentionInRequests()).containsExactly(id(email) + " REJECTED");
 
     send(later);
 
     assertThat(posted()).isEqualTo(Map.of(id(later), "sent"));
-    assertPostsAttention("REJECTED");
+    assertThatThrownBy(attention::post).isInstanceOf(OrderServiceException.class);
+    assertThat(attentionInRequests()).containsExactly(id(email) + " REJECTED");
     replay();
+    orders.removeStub(rejection);
     assertPostsAttention("cleared"); // a failed request may have been applied
   }
 
@@ -821,6 +837,10 @@ class ShopOutcomesIT {
 
   private List<String> postedAttention() {
     attention.post();
+    return attentionInRequests();
+  }
+
+  private List<String> attentionInRequests() {
     var requests = orders.findAll(postRequestedFor(urlEqualTo(ATTENTION)));
     orders.resetRequests();
     return requests.stream()

@@ -8,8 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.SchedulingConfigurer;
-import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
@@ -17,7 +16,7 @@ import org.springframework.stereotype.Component;
  * of the request.
  */
 @Component
-class StoredResponses implements SchedulingConfigurer {
+class StoredResponses {
 
   private static final Logger log = LoggerFactory.getLogger(StoredResponses.class);
 
@@ -97,12 +96,8 @@ class StoredResponses implements SchedulingConfigurer {
         .update();
   }
 
-  @Override
-  public void configureTasks(ScheduledTaskRegistrar tasks) {
-    tasks.addFixedDelayTask(this::prune, settings.pruneInterval());
-  }
-
   /** Deletes expired responses in batches, so that locks are short. */
+  @Scheduled(fixedDelayString = "${orders.idempotency.prune-interval:10m}")
   void prune() {
     int total = 0;
     int deleted;

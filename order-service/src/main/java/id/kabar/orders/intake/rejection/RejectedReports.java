@@ -315,11 +315,9 @@ public class RejectedReports {
       sampledCount = count();
       sampledWrong = countWrongRecipients();
     } catch (DataAccessException e) {
-      if (!Double.isNaN(sampledCount)) {
-        log.warn("Failed to count the rejected reports: {}", e.getMostSpecificCause().getMessage());
-      }
       sampledCount = Double.NaN;
       sampledWrong = null;
+      throw e;
     }
   }
 

@@ -12,7 +12,6 @@ import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -37,13 +36,9 @@ class PendingIndexes {
 
   /** At a fixed rate, because all tasks with a fixed delay share one thread. */
   @Scheduled(fixedRate = 1, timeUnit = TimeUnit.MINUTES)
-  void buildAll() {
-    try {
-      if (!list().isEmpty()) {
-        buildUnderLock();
-      }
-    } catch (SQLException | DataAccessException e) {
-      log.warn("Failed to build a search index; retrying: {}", e.getMessage());
+  void buildAll() throws SQLException {
+    if (!list().isEmpty()) {
+      buildUnderLock();
     }
   }
 

@@ -31,7 +31,11 @@ record BacklogView(
     @Schema(description = "A restore may have lost reports of this period; also without a table")
         @Nullable UncheckedPeriod unchecked,
     @Schema(description = "Whether the table is readable and has the column outcome")
-        boolean keepsOutcomes) {
+        boolean keepsOutcomes,
+    @Schema(
+            description =
+                "The periodic tasks of this instance that keep failing; also without a table")
+        List<String> failingTasks) {
 
   @Schema(name = "ShopOutboxRow")
   record Row(
@@ -66,7 +70,8 @@ record BacklogView(
       ShopOutbox.Backlog backlog,
       List<Row> rows,
       @Nullable UncheckedPeriod unchecked,
-      boolean keepsOutcomes) {
+      boolean keepsOutcomes,
+      List<String> failingTasks) {
     return new BacklogView(
         enabled,
         backlog.problem(),
@@ -79,7 +84,8 @@ record BacklogView(
         seconds(backlog.oldestFailed()),
         rows,
         unchecked,
-        keepsOutcomes && backlog.problem() == null);
+        keepsOutcomes && backlog.problem() == null,
+        failingTasks);
   }
 
   private static @Nullable Long seconds(@Nullable Duration age) {

@@ -5,6 +5,7 @@ import id.kabar.orders.intake.recovery.RecoveryState;
 import id.kabar.orders.intake.rejection.RejectedReports;
 import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.recovery.ChangeRows;
+import id.kabar.support.tasks.PeriodicTasks;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -39,13 +40,19 @@ class ShopOutboxController {
   private final RecoveryState recovery;
   private final ChangeRows changes;
   private final RejectedReports rejected;
+  private final PeriodicTasks tasks;
 
   ShopOutboxController(
-      ShopOutbox outbox, RecoveryState recovery, ChangeRows changes, RejectedReports rejected) {
+      ShopOutbox outbox,
+      RecoveryState recovery,
+      ChangeRows changes,
+      RejectedReports rejected,
+      PeriodicTasks tasks) {
     this.outbox = outbox;
     this.recovery = recovery;
     this.changes = changes;
     this.rejected = rejected;
+    this.tasks = tasks;
   }
 
   @Tag(name = "orders")
@@ -69,7 +76,8 @@ class ShopOutboxController {
         backlog,
         rows,
         recovery.unchecked().orElse(null),
-        outbox.keepsOutcomes());
+        outbox.keepsOutcomes(),
+        tasks.failing());
   }
 
   private List<BacklogView.Row> oldestRows() {

@@ -42,6 +42,27 @@ class RejectedReportsIT {
   @Autowired Reports rows;
 
   @Test
+  void pruningWithoutItsPrivilegeLogsItsCauseAndItsRecovery(CapturedOutput log) {
+    shop.sql().execute("revoke delete on rejected_report from current_user");
+    try {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> log.getAll().contains("Task RejectedReports.pruneAndSample failed"));
+    } finally {
+      shop.sql().execute("grant delete on rejected_report to current_user");
+    }
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> log.getAll().contains("Task RejectedReports.pruneAndSample works again"));
+    assertThat(log.getAll())
+        .containsOnlyOnce("permission denied for table rejected_report")
+        .doesNotContain("scheduled task");
+    assertThat(shop.manage("/actuator/prometheus").body()).contains("orders_tasks_failing 0.0");
+    assertThat(shop.get("/shop-outbox").body()).contains("\"failingTasks\":[]");
+  }
+
+  @Test
   void rejectedPaymentIsLoggedAndKeptWithoutPersonalDataUntilItSucceeds(CapturedOutput log) {
     String invalid = PAYMENT.formatted(number, "-1, 'hidden@example.com': 1").replace('\'', '"');
     shop.post("/payments", invalid);

@@ -8,9 +8,11 @@ import id.kabar.orders.Shop;
 import id.kabar.orders.WholeService;
 import java.net.URLEncoder;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -119,6 +121,7 @@ class AddressSearchIT {
 
   @Test
   void buildsAMissingIndexBesideWritesAndAgainAfterAnInterruption() throws Exception {
+    Future<?> interrupted;
     String email = request(name + "@example.com");
     try (Connection writer = pool.getConnection();
         var threads = Executors.newSingleThreadExecutor()) {
@@ -128,7 +131,12 @@ class AddressSearchIT {
           .execute(
               "drop index email_request_by_address; commit; begin; lock email_request in row exclusive mode");
       try {
-        threads.execute(indexes::buildAll);
+        interrupted =
+            threads.submit(
+                () -> {
+                  indexes.buildAll();
+                  return null;
+                });
         String build =
             "from pg_stat_progress_create_index where datname = current_database() and phase like 'waiting%'";
         await()
@@ -146,6 +154,7 @@ class AddressSearchIT {
         writer.rollback();
       }
     }
+    assertThat(interrupted.exceptionNow()).isInstanceOf(SQLException.class);
 
     await()
         .untilAsserted(

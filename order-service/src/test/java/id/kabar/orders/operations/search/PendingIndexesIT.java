@@ -1,6 +1,7 @@
 package id.kabar.orders.operations.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.testservers.Database;
@@ -30,7 +31,8 @@ class PendingIndexesIT {
       pool.setMaximumPoolSize(1);
       var noFlyway = new StaticListableBeanFactory().getBeanProvider(Flyway.class);
 
-      new PendingIndexes(JdbcClient.create(pool), pool, noFlyway).buildAll();
+      assertThatThrownBy(new PendingIndexes(JdbcClient.create(pool), pool, noFlyway)::buildAll)
+          .hasMessageContaining("missing");
 
       assertThat(bouncer.database().texts("show statement_timeout")).containsExactly("14s");
     }

@@ -63,8 +63,13 @@ interface OutcomeContract extends ShopOutboxSteps {
     insert("payment", "B", PAID);
     drain();
     RowOutcomes unreachable = outcomes(new Database(kabar().jdbcUrl(), kabar().user(), "outdated"));
-    finish(unreachable, eventId("A", "OrderPaid"), "sent");
-    finish(unreachable, eventId("B", "OrderPaid"), "discarded");
+    unreachable.add(
+        List.of(
+            new EmailOutcome(eventId("A", "OrderPaid"), "sent"),
+            new EmailOutcome(eventId("B", "OrderPaid"), "discarded")));
+    assertThatThrownBy(unreachable::write)
+        .isInstanceOfSatisfying(
+            ShopOutbox.Unavailable.class, failure -> assertThat(failure.isOutage()).isTrue());
     assertThatThrownBy(() -> unreachable.page(0)).isInstanceOf(ShopOutbox.Unavailable.class);
     Connection batch = transaction();
     batch.createStatement().execute("update kabar_outbox set warnings = 'held' where id = 1");

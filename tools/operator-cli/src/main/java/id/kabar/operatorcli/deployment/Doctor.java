@@ -41,8 +41,9 @@ public final class Doctor implements Callable<Integer> {
   /** The errors of these checks cause those of others, such as a stuck outbox. */
   private static final Set<String> CAUSES = Set.of("disk", "connection", "database", "topics");
 
-  /** The errors of these checks delay no email. */
-  private static final Set<String> NO_DELAY = Set.of("backup", "alerts", "operators", "outcomes");
+  /** The errors of these checks seldom delay an email. */
+  private static final Set<String> NO_DELAY =
+      Set.of("backup", "alerts", "operators", "outcomes", "tasks");
 
   @Mixin private DeploymentOption on = new DeploymentOption();
 

@@ -1,4 +1,4 @@
-package id.kabar.notification.store;
+package id.kabar.support.tasks;
 
 import java.time.Duration;
 import java.util.Optional;

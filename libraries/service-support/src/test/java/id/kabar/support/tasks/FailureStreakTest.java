@@ -1,4 +1,4 @@
-package id.kabar.notification.store;
+package id.kabar.support.tasks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
