@@ -17,6 +17,9 @@ enum Action {
   CORRECT(Theme.ALWAYS, 2),
   /** The shop repeats reports that Kabar has. */
   REPEAT_REPORTS(Theme.ALWAYS, 1),
+  /**
+   * If a group of emails waits, the target 1 adds a crash after its commit, and 2 one before it.
+   */
   READ_TABLE(Theme.ALWAYS, 1),
   REFUND(Theme.ALWAYS, 1),
   /** The consumer stores the unread events while it has no capacity to claim them. */

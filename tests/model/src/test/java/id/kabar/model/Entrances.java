@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -238,17 +240,68 @@ final class Entrances {
     }
   }
 
+  /**
+   * If a group of emails waits, order-service is first killed after the group's commit for the
+   * target 1, and within its transaction for the target 2.
+   */
+  void readTable(Step step) {
+    if (step.target() > 0
+        && shop.reports(State.WAITING_ROW).stream().filter(Entrances::canJoinGroup).count() > 1) {
+      crashInGroup(step.target() == 2);
+    }
+    readTable();
+  }
+
+  private static boolean canJoinGroup(Report row) {
+    return row.is(Report.Type.EMAIL)
+        && !row.body.containsKey("orderNumber")
+        && !row.body.containsKey("secret");
+  }
+
+  /** Limit: this recognizes an email's transaction by its statements. */
+  private void crashInGroup(boolean beforeCommit) {
+    var begun = new AtomicBoolean();
+    readTableAndCrash(
+        (poll, crash) ->
+            world
+                .orders
+                .pool()
+                .interleave(
+                    () ->
+                        world.relay.interleave(
+                            poll,
+                            () -> {
+                              if (begun.get()) {
+                                crash.run();
+                              }
+                            }),
+                    sql -> {
+                      if (sql.contains("lock_email_key")) {
+                        begun.set(true);
+                      } else if (begun.get()
+                          && beforeCommit
+                          && sql.contains("insert into outbox_event")) {
+                        crash.run();
+                      }
+                    }));
+  }
+
   /** order-service is killed after the first event of a batch, and has marked no row done. */
   void readTableAndCrash() {
+    readTableAndCrash(world.relay::interleave);
+  }
+
+  /** The argument runs a poll and the crash. What the poll commits after that is undone. */
+  private void readTableAndCrash(BiConsumer<Runnable, Runnable> interleave) {
     if (beginPoll()) {
-      Map<RestorableDatabase, Backup> atFirstEvent = new HashMap<>();
-      world.relay.interleave(
+      Map<RestorableDatabase, Backup> atCrash = new HashMap<>();
+      interleave.accept(
           () -> GivenReader.poll(world.orderService.beans()),
           () ->
               List.of(world.orders, world.shopDatabase)
-                  .forEach(each -> atFirstEvent.computeIfAbsent(each, RestorableDatabase::backup)));
-      atFirstEvent.forEach(RestorableDatabase::returnTo);
-      if (atFirstEvent.isEmpty()) { // the batch had no event, and so was marked
+                  .forEach(each -> atCrash.computeIfAbsent(each, RestorableDatabase::backup)));
+      atCrash.forEach(RestorableDatabase::returnTo);
+      if (atCrash.isEmpty()) { // the batch had no such event, and so was marked
         world.advance(Duration.ofMillis(250));
         shop.customers().forEach(this::readStatuses);
       }

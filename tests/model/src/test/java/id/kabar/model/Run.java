@@ -245,7 +245,7 @@ final class Run {
               step, Customer::hasOrder, each -> MimeMessages.of(guarantees.messages.write(each)));
       case MIME_REWRITTEN -> guarantees.messages.rewrite(step, true, entrances::report);
       case REPEAT_REPORTS -> pick(step, _ -> true).ifPresent(this::repeatReports);
-      case READ_TABLE -> entrances.readTable();
+      case READ_TABLE -> entrances.readTable(step);
       case READ_TABLE_WHILE_SENDING -> entrances.readTableWhile(() -> sender.send(Response.ACCEPT));
       case READ_TABLE_AND_CRASH -> entrances.readTableAndCrash();
       case EXPIRE_ROWS -> entrances.expireRows();

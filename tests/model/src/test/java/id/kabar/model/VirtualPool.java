@@ -9,7 +9,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Lends connections that have the virtual time and the current server's identity. */
@@ -21,6 +25,8 @@ final class VirtualPool extends HikariDataSource {
   private final Clock clock;
   private final IntSupplier server;
   private final Map<Connection, List<String>> applied = new ConcurrentHashMap<>();
+
+  private volatile @Nullable Consumer<String> listener;
 
   VirtualPool(Database database, Clock clock, IntSupplier server) {
     this.clock = clock;
@@ -44,6 +50,29 @@ final class VirtualPool extends HikariDataSource {
         set.execute();
       }
     }
-    return connection;
+    Consumer<String> current = listener;
+    return current == null ? connection : observed(connection, current);
+  }
+
+  /** Runs the work, and suspends it for the listener before each statement that it prepares. */
+  void interleave(Runnable work, Consumer<String> beforeStatement) {
+    listener = beforeStatement;
+    try {
+      work.run();
+    } finally {
+      listener = null;
+    }
+  }
+
+  private static Connection observed(Connection connection, Consumer<String> listener) {
+    var proxy = new ProxyFactory(connection);
+    proxy.addAdvice(
+        (MethodBeforeAdvice)
+            (method, arguments, _) -> {
+              if (method.getName().equals("prepareStatement")) {
+                listener.accept(String.valueOf(arguments[0]));
+              }
+            });
+    return (Connection) proxy.getProxy();
   }
 }
