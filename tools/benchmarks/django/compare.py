@@ -5,7 +5,6 @@ import random
 import statistics
 import subprocess
 import sys
-import tempfile
 import time
 import uuid
 from collections.abc import Callable, Iterator, Sequence
@@ -17,6 +16,7 @@ import django
 from django.core import mail, management
 from django.db import transaction
 from mail_server import MailServer
+from stack import local_stack
 
 HERE = Path(__file__).resolve().parent
 KABAR = "kabar_mail.EmailBackend"
@@ -34,29 +34,6 @@ HTML = "".join(
     f'<div style="border-top:1px solid #ddd;margin:0 auto;max-width:600px;color:#222">{name} <b>{price}</b></div>\n'
     for name, price in ITEMS
 )
-
-
-@contextmanager
-def local_stack(server: MailServer, command: Path = HERE.parents[2] / "kabar") -> Iterator[Path]:
-    with tempfile.TemporaryDirectory() as folder:
-        for name in list(os.environ):  # they could name a real shop, whose emails this stack would take
-            if name.upper().startswith(("SPRING", "ORDERS", "OUTBOX", "RELAY", "NOTIFICATION", "EMAIL", "PG")):
-                del os.environ[name]
-        os.environ.setdefault("KABAR_PORT_OFFSET", "2000")
-        os.environ.update(
-            KABAR_DATA=folder,
-            LOGGING_LEVEL_KABAR_STORY="info",  # as in production
-            EMAIL_PROVIDER="smtp",
-            EMAIL_FROM="orders@shop.example",
-            SPRING_MAIL_HOST="127.0.0.1",
-            SPRING_MAIL_PORT=str(server.port),
-        )
-        environment = os.environ.copy()
-        try:
-            subprocess.run([command, "up", "-d"], env=environment, stdout=sys.stderr, check=True)
-            yield Path(folder)
-        finally:
-            subprocess.run([command, "down", "--wipe"], env=environment, stdout=sys.stderr, check=True)
 
 
 @contextmanager

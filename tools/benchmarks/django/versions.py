@@ -1,57 +1,31 @@
 """Sends a Django application's emails through this checkout and through a release in turn, and prints a report."""
 
 import argparse
-import json
-import os
 import random
 import time
 from collections.abc import Callable
-from dataclasses import dataclass
 from pathlib import Path
 
 import django
-from compare import IDLE_SECONDS, KABAR, latency_millis, local_stack, print_pairs, rate
+from compare import IDLE_SECONDS, KABAR, latency_millis, print_pairs, rate
 from django.conf import settings
 from django.db import connection
 from mail_server import MailServer
+from stack import Stack, checkout_and_release
 
 WINDOW_SECONDS = 20
 Measure = Callable[[MailServer, str], float]
 
 
-@dataclass
-class Stack:
-    server: MailServer
-    folder: Path
-    port_offset: int
-
-    def run(self, measure: Measure) -> float:
-        connection.close()
-        connection.settings_dict["PORT"] = 15432 + self.port_offset
-        return measure(self.server, KABAR)
-
-    def cpu_millis(self) -> float:
-        processes = json.loads((self.folder / "stack.json").read_text())["processes"]
-        ticks = sum(cpu_ticks(it["pid"]) for it in processes if it["service"] != "email-stub")
-        return ticks * 1000 / os.sysconf("SC_CLK_TCK")
-
-
-def cpu_ticks(pid: int) -> int:
-    """Includes the running and the ended children, such as PostgreSQL's sessions."""
-    ticks = 0
-    for file in Path("/proc").glob("[0-9]*/stat"):
-        try:
-            fields = file.read_text().rpartition(")")[2].split()
-        except (FileNotFoundError, ProcessLookupError):  # it has just ended
-            continue
-        if str(pid) in (file.parent.name, fields[1]):
-            ticks += sum(map(int, fields[11:15]))
-    return ticks
+def run(stack: Stack, measure: Measure) -> float:
+    connection.close()
+    connection.settings_dict["PORT"] = stack.port(15432)
+    return measure(stack.server, KABAR)
 
 
 def in_turn(stacks: list[Stack], measure: Measure, round_number: int) -> list[float]:
     step = -1 if round_number % 2 else 1
-    return [stack.run(measure) for stack in stacks[::step]][::step]
+    return [run(stack, measure) for stack in stacks[::step]][::step]
 
 
 def idle_cpu(stacks: list[Stack], seconds: float) -> list[float]:
@@ -82,9 +56,6 @@ def main() -> None:
     parser.add_argument("release", type=Path, help="the folder of an unpacked release")
     parser.add_argument("workload", choices=workloads)
     arguments = parser.parse_args()
-    command = arguments.release.resolve() / "bin/kabar"
-    if not command.is_file():
-        parser.error(f"{command} does not exist. Name the folder of an unpacked release.")
     shop = {"HOST": "127.0.0.1", "NAME": "shop", "USER": "postgres", "PASSWORD": "postgres"}
     settings.configure(
         SECRET_KEY="benchmark",
@@ -93,14 +64,10 @@ def main() -> None:
         DEFAULT_FROM_EMAIL="orders@shop.example",
     )
     django.setup()
-    os.environ["KABAR_PORT_OFFSET"] = "2000"
-    with MailServer() as server, local_stack(server) as current:
-        os.environ["KABAR_PORT_OFFSET"] = "4000"
-        with local_stack(server, command) as released:
-            stacks = [Stack(server, current, 2000), Stack(server, released, 4000)]
-            print(f"| | This checkout | {arguments.release.name} | Ratio within a round |\n|---|---|---|---|")
-            print_pairs("Warm-up, emails per second", [in_turn(stacks, rate, 0)])
-            workloads[arguments.workload](stacks)
+    with checkout_and_release(arguments.release) as stacks:
+        print(f"| | This checkout | {arguments.release.name} | Ratio within a round |\n|---|---|---|---|")
+        print_pairs("Warm-up, emails per second", [in_turn(stacks, rate, 0)])
+        workloads[arguments.workload](stacks)
 
 
 if __name__ == "__main__":
