@@ -151,7 +151,9 @@ public class CorrectedOrders {
     }
   }
 
-  /** Records corrections, so that they take effect at once and survive a restart. */
+  /**
+   * Records corrections, so that they take effect on this instance at once and survive a restart.
+   */
   public void add(List<UUID> orders) {
     store(orders, false);
   }

@@ -10,12 +10,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
 import id.kabar.notification.event.Content;
 import id.kabar.notification.event.Envelope;
@@ -204,19 +201,19 @@ class DownloadsTest {
     String body =
         "%s message/rfc822 14\nSubject: a\r\n\r\n%s application/json 15\n{\"subject\":\"b\"}%s application/json 4\nz0ne"
             .formatted(ids.toArray());
-    OrderServiceClient client = mock();
-    when(client.tryDownload(any(), any(), any(), eq("%s,%s,%s".formatted(ids.toArray()))))
-        .thenReturn(Optional.of(body.getBytes(UTF_8)));
-    var sharing = new Downloads(client, mock(), () -> now);
+    SERVER.stubFor(
+        get(urlPathEqualTo("/events/messages"))
+            .withQueryParam("ids", WireMock.equalTo("%s,%s,%s".formatted(ids.toArray())))
+            .willReturn(ok(body).withHeader("Content-Type", "application/vnd.kabar.messages")));
     SharedDownload shared = SharedDownload.of(events).getFirst();
 
-    assertThat(sharing.sharedMessage(ids.get(0), new Content.Mime(9, null), shared))
+    assertThat(downloads.sharedMessage(ids.get(0), new Content.Mime(9, null), shared))
         .map(it -> ((Message.Mime) it).email().text("Subject"))
         .contains("a");
-    assertThat(sharing.sharedMessage(ids.get(1), new Content.Fields(9), shared))
+    assertThat(downloads.sharedMessage(ids.get(1), new Content.Fields(9), shared))
         .map(it -> ((Message.Fields) it).subject())
         .contains("b");
-    assertThat(sharing.sharedMessage(ids.get(2), new Content.Fields(9), shared)).isEmpty();
+    assertThat(downloads.sharedMessage(ids.get(2), new Content.Fields(9), shared)).isEmpty();
   }
 
   /** Release 0.13.0 takes "messages" for an event id, and returns HTTP 400. */

@@ -163,6 +163,9 @@ final class BatchRun {
           "A group of {} rows of the shop's outbox failed with {}; applying them singly",
           group.size(),
           failure.getClass().getName());
+      if (!isWithin(TIMEOUT) && Fault.isOutage(failure)) { // no single row is left to find it
+        noteOutage(failure);
+      }
       return Map.of();
     }
   }
@@ -289,9 +292,13 @@ final class BatchRun {
     return Result.FAULTY;
   }
 
-  private Result postponeForOutage(Row row, Throwable failure) {
+  private void noteOutage(Throwable failure) {
     outage = Fault.of(failure).detail();
     clock.fellBehind();
+  }
+
+  private Result postponeForOutage(Row row, Throwable failure) {
+    noteOutage(failure);
     if (!row.isRecovering()) {
       mark(clock.postpone(row, "Kabar's database is unavailable. Kabar retries automatically."));
     }
