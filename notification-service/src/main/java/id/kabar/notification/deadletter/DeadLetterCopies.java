@@ -10,6 +10,7 @@ import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.PayloadPages;
 import id.kabar.support.database.SqlFile;
 import id.kabar.support.logging.Story;
+import id.kabar.support.tasks.PeriodicTasks;
 import id.kabar.support.tasks.TaskFailed;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -172,6 +173,9 @@ class DeadLetterCopies {
     boolean more = full || after != 0; // earlier copies may have been rejected
     after = full ? outgoing.getLast().id() : 0;
     if (outgoing.isEmpty()) {
+      if (!more) {
+        PeriodicTasks.markSkipped(); // another instance is copying
+      }
       return more;
     }
     List<TopicCopy> copies = publish(outgoing, attempt);

@@ -16,7 +16,7 @@ public final class OrderServiceException extends RuntimeException implements Kno
   }
 
   OrderServiceException(int status, String message, @Nullable String problem) {
-    this(status, message, problem, status == 401 || status == 403);
+    this(status, message, problem, status == 401 || status == 403 || status == 403);
   }
 
   private OrderServiceException(
@@ -47,17 +47,17 @@ public final class OrderServiceException extends RuntimeException implements Kno
     return status;
   }
 
-  /** Without valid credentials, all requests fail too. */
+  /** Rejected credentials and a missing scope also have their own finding. */
   @Override
   public boolean isOutage() {
-    return status == 0 || status == 401 || status > 500;
+    return status == 0 || status == 401 || status == 403 || status > 500;
   }
 
   /** The message's advice on HTTP 403 concerns reading, whereas tasks also post outcomes. */
   @Override
   public String summary() {
     return status == 403
-        ? "order-service returned HTTP 403; outcomes require the scope orders:correct"
+        ? "order-service returned HTTP 403; kabar doctor names the missing scope"
         : getMessage();
   }
 

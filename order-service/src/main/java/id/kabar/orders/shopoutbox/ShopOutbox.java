@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,23 +89,31 @@ public class ShopOutbox implements FailedRows {
     private static final long serialVersionUID = 1;
 
     private final String summary;
-    private final boolean outage;
+    private final transient BooleanSupplier outage;
 
     private Unavailable(String message) {
       super(message);
       this.summary = message;
-      this.outage = true;
+      this.outage = () -> true;
     }
 
-    /** The message of an unexplained failure may quote a row, as that of a trigger does. */
-    private Unavailable(Fault fault) {
+    /**
+     * A trigger can make one statement fail with any of these kinds, and may quote a row. That is
+     * an outage only if the whole table is unreadable.
+     */
+    private Unavailable(Fault fault, BooleanSupplier unreadable) {
       super(fault.toString());
-      boolean unexplained = fault.kind() == Fault.Kind.FAILING;
       this.summary =
-          unexplained
-              ? "A statement on kabar_outbox failed; the log of the shop's database has the error"
-              : fault.cause();
-      this.outage = !unexplained && fault.kind() != Fault.Kind.ACCESS_DENIED;
+          switch (fault.kind()) {
+            case FAILING, TABLE_MISSING ->
+                "A statement on kabar_outbox failed; the log of the shop's database has the error";
+            default -> fault.cause();
+          };
+      this.outage =
+          switch (fault.kind()) {
+            case FAILING, TABLE_MISSING, ACCESS_DENIED -> unreadable;
+            default -> () -> true;
+          };
     }
 
     @Override
@@ -114,7 +123,7 @@ public class ShopOutbox implements FailedRows {
 
     @Override
     public boolean isOutage() {
-      return outage;
+      return outage.getAsBoolean();
     }
   }
 
@@ -306,7 +315,7 @@ public class ShopOutbox implements FailedRows {
     try {
       return spare.use(work);
     } catch (DataAccessException failure) {
-      throw new Unavailable(Fault.of(failure));
+      throw new Unavailable(Fault.of(failure), () -> backlog().problem() != null);
     } finally {
       connections.release();
     }

@@ -84,7 +84,11 @@ final class Housekeeping implements SmartLifecycle {
   /** Queries nothing unless the last measurement found a running replay. */
   private void replay() {
     OutboxStatus status = monitor.last();
-    if (status == null || status.replays() == 0) {
+    if (status == null) {
+      PeriodicTasks.markSkipped();
+      return;
+    }
+    if (status.replays() == 0) {
       return;
     }
     int moved = number("select outbox_replay_step()");

@@ -9,7 +9,7 @@ import org.postgresql.util.ServerErrorMessage;
 /** Quotes the errors that PostgreSQL returns, without the parts that can hold customer data. */
 public final class ServerErrors {
 
-  /** A data exception quotes the value, and PL/pgSQL raises any text. */
+  /** A data exception quotes the value, and PL/pgSQL raises any text, also with other states. */
   private static final String PRIVATE_MESSAGE = "(22|P0)...";
 
   /** A lost connection, a deadlock, a timeout or a shutdown. */
@@ -39,7 +39,7 @@ public final class ServerErrors {
 
   private static String text(ServerErrorMessage error) {
     String state = String.valueOf(error.getSQLState());
-    return state.matches(PRIVATE_MESSAGE)
+    return state.matches(PRIVATE_MESSAGE) || "exec_stmt_raise".equals(error.getRoutine())
         ? "SQL state " + state + " (see PostgreSQL's log for the message)"
         : String.valueOf(error.getMessage()).replace('\n', ' ') + " (SQL state " + state + ")";
   }

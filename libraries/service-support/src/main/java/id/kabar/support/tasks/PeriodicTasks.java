@@ -25,6 +25,9 @@ public final class PeriodicTasks {
 
   private static final Duration LISTED_AFTER = Duration.ofMinutes(1);
 
+  /** A run begins and ends on the thread of its task. */
+  private static final ThreadLocal<Boolean> SKIPPED = ThreadLocal.withInitial(() -> false);
+
   private final Map<String, Task> tasks = new ConcurrentSkipListMap<>();
   private final LongSupplier nanoTime;
   private volatile boolean closing;
@@ -46,6 +49,11 @@ public final class PeriodicTasks {
     if (first != null) {
       throw first;
     }
+  }
+
+  /** Called by a task whose run does nothing and has not shown that the task works. */
+  public static void markSkipped() {
+    SKIPPED.set(true);
   }
 
   /** Runs a task that is not a {@code @Scheduled} method once. */
@@ -92,15 +100,15 @@ public final class PeriodicTasks {
 
     /** A task skips a run that overlaps another, so such a run is no recovery. */
     synchronized Run begin() {
-      boolean overlaps = running++ > 0;
-      return failure -> end(failure, overlaps);
+      SKIPPED.set(running++ > 0);
+      return this::end;
     }
 
-    private synchronized void end(@Nullable Throwable failure, boolean overlaps) {
+    private synchronized void end(@Nullable Throwable failure) {
       running--;
       if (failure != null && !closing) {
         fail(failure);
-      } else if (failure == null && !overlaps && (streak.onSuccess() || inOutage)) {
+      } else if (failure == null && !SKIPPED.get() && (streak.onSuccess() || inOutage)) {
         inOutage = false;
         log.info("Task {} works again", name);
       }
@@ -109,6 +117,9 @@ public final class PeriodicTasks {
     private void fail(Throwable exception) {
       TaskFailure failure = TaskFailure.of(exception);
       boolean outage = failure.kind() == Kind.OUTAGE;
+      if (outage && !inOutage && problem().isEmpty()) {
+        streak.onSuccess(); // the failures before it may have been its beginning
+      }
       boolean first = outage ? !inOutage : streak.onFailure(failure.cause());
       inOutage = outage;
       if (first) {

@@ -86,6 +86,36 @@ class PeriodicTasksTest {
   }
 
   @Test
+  void skippedRunIsNoRecovery() {
+    failAt(0, denied);
+    failAt(60, denied);
+
+    tasks.run("prune", PeriodicTasks::markSkipped);
+    assertThat(tasks.failing()).hasSize(1);
+
+    tasks.run("prune", () -> {});
+    assertThat(tasks.failing()).isEmpty();
+  }
+
+  @Test
+  void failuresAtBothEndsOfAnOutageAreNoStreak() {
+    failAt(0, denied);
+    failAt(1, outage);
+    failAt(600, denied);
+
+    assertThat(tasks.failing()).isEmpty();
+  }
+
+  @Test
+  void textThatATriggerRaisesIsHiddenWhateverItsState() {
+    var error =
+        new PSQLException(
+            new ServerErrorMessage("SERROR\0C23514\0Mbad ani@example.com\0Rexec_stmt_raise\0"));
+
+    assertThat(TaskFailure.of(error).cause()).contains("23514").doesNotContain("ani@");
+  }
+
+  @Test
   void unexpectedFailureHasAStackTraceButNoMessage(CapturedOutput log) {
     failAt(0, new IllegalStateException("ani@example.com"));
     failAt(60, new IllegalStateException("ani@example.com"));

@@ -7,12 +7,12 @@ import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.SelectedProvider;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
+import id.kabar.support.tasks.PeriodicTasks;
+import id.kabar.support.tasks.TaskFailed;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -23,10 +23,11 @@ import org.springframework.stereotype.Component;
 @Component
 class MessageSearch {
 
-  private static final Logger log = LoggerFactory.getLogger(MessageSearch.class);
   private static final int BATCH_SIZE = 25;
 
   private static final String CLAIM = SqlFile.read(MessageSearch.class, "claim-searches.sql");
+  private static final String ANY_SCHEDULED =
+      "select exists (select from message_search where due_at > now())";
 
   private final QueueStatements statements;
   private final List<SelectedProvider> providers;
@@ -47,7 +48,12 @@ class MessageSearch {
       return;
     }
     List<UUID> events = claim(BATCH_SIZE);
-    providers.forEach(provider -> search(provider, events));
+    if (events.isEmpty()
+        && statements.query(ANY_SCHEDULED, Map.of(), (row, _) -> row.getBoolean(1)).getFirst()) {
+      PeriodicTasks.markSkipped();
+    }
+    PeriodicTasks.runIndependently(
+        providers.stream().<Runnable>map(it -> () -> search(it, events)).toArray(Runnable[]::new));
   }
 
   /** Returns emails with an unknown outcome whose search is due, and schedules their next one. */
@@ -69,7 +75,12 @@ class MessageSearch {
             .ifPresent(report -> reports.add(List.of(report)));
       }
     } catch (EmailNotSent e) {
-      log.warn("Message search at {} failed; retrying later: {}", provider.name(), e.getMessage());
+      Integer status = e.report().status(); // the text may name a customer
+      throw new TaskFailed(
+          "Message search at "
+              + provider.name()
+              + (status == null ? " got no response" : " returned HTTP " + status),
+          /* outage= */ status == null || status == 429 || status >= 500);
     }
   }
 }

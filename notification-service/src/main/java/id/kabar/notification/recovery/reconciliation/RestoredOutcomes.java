@@ -7,6 +7,7 @@ import id.kabar.notification.orderservice.ShopOutbox;
 import id.kabar.notification.recovery.reconciliation.AttentionOutcomes.Attention;
 import id.kabar.notification.recovery.reconciliation.FinishedEmails.Outcome;
 import id.kabar.notification.store.QueueStatements;
+import id.kabar.support.tasks.PeriodicTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,8 @@ class RestoredOutcomes {
     for (String wanted : statements.query(WANTED, Map.of(), (row, _) -> row.getString(1))) {
       if (copy(orders.shopOutbox())) {
         statements.update(FINISH, Map.of("wanted", wanted));
+      } else {
+        PeriodicTasks.markSkipped();
       }
     }
   }

@@ -4,6 +4,7 @@ import id.kabar.notification.deadletter.DeadLetterQueries;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.sending.state.SendingMode;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.support.tasks.PeriodicTasks;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,11 +41,12 @@ class Redrives {
   @Transactional
   public void redrive() {
     SendingMode now = routes.effectiveMode();
+    if (now == SendingMode.SUSPENDED) {
+      PeriodicTasks.markSkipped();
+      return;
+    }
     boolean probe = now == SendingMode.PROBING;
-    List<Long> due =
-        now == SendingMode.SUSPENDED
-            ? List.of()
-            : queries.dueForRedrive(probe ? 1 : settings.redrive().batch(), probe);
+    List<Long> due = queries.dueForRedrive(probe ? 1 : settings.redrive().batch(), probe);
     if (!due.isEmpty()) {
       var request =
           new ReplayRequest(

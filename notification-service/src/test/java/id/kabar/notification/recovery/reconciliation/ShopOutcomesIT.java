@@ -244,7 +244,7 @@ class ShopOutcomesIT {
     assertThatThrownBy(finished::post)
         .isInstanceOfSatisfying(
             OrderServiceException.class,
-            failure -> assertThat(failure.isOutage()).isEqualTo(status == 503));
+            failure -> assertThat(failure.isOutage()).isEqualTo(status != 404));
     orders.resetRequests();
 
     orders.removeStub(rejection);

@@ -1,6 +1,7 @@
 package id.kabar.orders.operations.search;
 
 import id.kabar.support.database.LongRunningDataSource;
+import id.kabar.support.tasks.PeriodicTasks;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -51,6 +52,7 @@ class PendingIndexes {
       lock.setAutoCommit(false);
       locking.execute("set transaction isolation level read committed");
       if (!locking.executeQuery(SearchSql.LOCK_INDEXES).next()) {
+        PeriodicTasks.markSkipped();
         return;
       }
       // This also releases the query's snapshot, for which the build would wait forever.

@@ -9,9 +9,12 @@ import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.operators.diagnostics.Finding;
 import id.kabar.operators.diagnostics.Severity;
 import id.kabar.orders.RoundTrips;
+import id.kabar.orders.shopoutbox.RowOutcomes;
+import id.kabar.orders.shopoutbox.RowOutcomes.EmailOutcome;
 import id.kabar.orders.shopoutbox.connection.Fault;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
+import id.kabar.support.tasks.KnownFailure;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.PgBouncer;
 import id.kabar.testservers.TestPostgres;
@@ -40,6 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.transaction.TransactionSystemException;
 
 /** The contract on a PostgreSQL database in LATIN1, and what only PostgreSQL has. */
 @Tag("slow")
@@ -114,6 +119,49 @@ class PostgresShopOutboxIT extends LostKeyContract {
     shop.execute("update kabar_outbox set due_ms = 1");
 
     assertThat(drain()).containsExactly("done", "done");
+  }
+
+  @Test
+  void groupWhoseCommitHangsUntilTheEndOfItsBatchIsAnOutage(CapturedOutput log)
+      throws SQLException {
+    insertEmails(2, STANDALONE_EMAIL);
+    aroundEachGroup(
+        _ -> {
+          try {
+            Thread.sleep(Duration.ofMinutes(1));
+            return Map.of();
+          } catch (InterruptedException e) {
+            throw new TransactionSystemException("commit", new SQLException("closed", "08006", e));
+          }
+        });
+
+    reader.poll(connection);
+
+    assertThat(log).contains("Rows of the shop's outbox wait for Kabar's database");
+  }
+
+  @Test
+  void rejectedOutcomeIsAnOutageOnlyIfTheWholeTableIsUnreadable() {
+    insert("payment", "A", PAID);
+    drain();
+    RowOutcomes outcomes = outcomes(kabar());
+    outcomes.add(List.of(new EmailOutcome(eventId("A", "OrderPaid"), "sent")));
+    shop.execute(
+        """
+        create function audit() returns trigger language plpgsql as 'begin insert into dropped values (1); end';
+        create trigger audit before update of outcome on kabar_outbox execute function audit()
+        """);
+    try {
+      assertThatThrownBy(outcomes::write)
+          .isInstanceOfSatisfying(KnownFailure.class, it -> assertThat(it.isOutage()).isFalse());
+
+      shop.execute("alter table kabar_outbox rename status to renamed");
+      assertThatThrownBy(outcomes::write)
+          .isInstanceOfSatisfying(KnownFailure.class, it -> assertThat(it.isOutage()).isTrue());
+      shop.execute("alter table kabar_outbox rename renamed to status");
+    } finally {
+      shop.execute("drop function audit cascade");
+    }
   }
 
   @Test
