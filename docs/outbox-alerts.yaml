@@ -54,5 +54,5 @@ groups:
       - alert: TaskFailing
         expr: max(outbox_tasks_failing) > 0
         for: 5m
-        labels: {severity: warning, service: outbox-relay}
+        labels: {severity: warning}
         annotations: {summary: "A periodic task of outbox-relay keeps failing"}

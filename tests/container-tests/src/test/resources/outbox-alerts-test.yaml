@@ -137,5 +137,5 @@ tests:
       - eval_time: 6m
         alertname: TaskFailing
         exp_alerts:
-          - exp_labels: {severity: warning, service: outbox-relay}
+          - exp_labels: {severity: warning}
             exp_annotations: {summary: "A periodic task of outbox-relay keeps failing"}

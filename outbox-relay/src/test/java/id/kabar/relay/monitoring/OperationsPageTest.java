@@ -6,6 +6,7 @@ import static org.mockito.Mockito.mock;
 import id.kabar.relay.outbox.OutboxSql;
 import id.kabar.relay.publish.RelayMetrics;
 import id.kabar.relay.wakeup.WakeUpListener;
+import id.kabar.support.tasks.PeriodicTasks;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -77,6 +78,7 @@ class OperationsPageTest {
     PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     new RelayMetrics(meters, System::nanoTime).claimed(1, Duration.ofMillis(1));
     new OutboxGauges(mock(OutboxMonitor.class), mock(WakeUpListener.class)).bindTo(meters);
+    new RelayDiagnostics().taskDiagnostic(new PeriodicTasks(System::nanoTime), meters);
     return meters;
   }
 

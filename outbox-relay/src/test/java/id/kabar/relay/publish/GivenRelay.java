@@ -10,6 +10,7 @@ import id.kabar.relay.outbox.Watermarks;
 import id.kabar.relay.publish.OutboxRelay.Pace;
 import id.kabar.relay.wakeup.WakeUpListener;
 import id.kabar.support.database.PoolerAutoConfiguration;
+import id.kabar.support.tasks.PeriodicTasks;
 import id.kabar.testservers.TestKafka;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -79,6 +80,7 @@ public final class GivenRelay implements AutoCloseable {
     context.registerBean(
         KafkaConnectionDetails.class,
         () -> () -> List.of(servers.get("bootstrap.servers").toString()));
+    context.registerBean(PeriodicTasks.class, () -> new PeriodicTasks(System::nanoTime));
     context.register(PoolerAutoConfiguration.class);
     context.scan(
         "id.kabar.relay.wakeup",
