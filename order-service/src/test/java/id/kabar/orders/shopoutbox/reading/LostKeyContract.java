@@ -168,19 +168,16 @@ abstract class LostKeyContract extends ShopOutboxContract {
             .formatted(status, column("concat(created_at)").getFirst()));
     List<String> before = column(WHOLE_ROW);
 
-    if (write.equals("outcome")) {
-      finish(outcomes, eventId("A", "OrderPaid"), "sent");
-    } else {
-      assertThatThrownBy(
-              () -> {
-                switch (write) {
-                  case "mark" -> drain();
-                  case "prune" -> Pruner.prune(connection, Duration.ZERO, expiredAddresses());
-                  default -> connection.inTransaction(_ -> ShopOutbox.retry(connection, 1, "{}"));
-                }
-              })
-          .hasMessageContaining(RUNBOOK);
-    }
+    assertThatThrownBy(
+            () -> {
+              switch (write) {
+                case "mark" -> drain();
+                case "outcome" -> finish(outcomes, eventId("A", "OrderPaid"), "sent");
+                case "prune" -> Pruner.prune(connection, Duration.ZERO, expiredAddresses());
+                default -> connection.inTransaction(_ -> ShopOutbox.retry(connection, 1, "{}"));
+              }
+            })
+        .hasMessageContaining(RUNBOOK);
 
     assertThat(column(WHOLE_ROW)).containsExactlyInAnyOrderElementsOf(before);
   }
