@@ -11,7 +11,7 @@
 	</parent>
 
 	<artifactId>shared-rules</artifactId>
-	<description>Rules without Spring: MIME messages, file formats, email addresses in text, which connections require TLS, and which settings and templates are readable.</description>
+	<description>Rules without Spring: MIME messages, file formats, email addresses in text, which connections require TLS, and which settings and templates are readable. Also the host link of a server folder.</description>
 
 	<properties>
 		<cyclonedx.skip>true</cyclonedx.skip> <!-- each service's bill of materials includes it -->

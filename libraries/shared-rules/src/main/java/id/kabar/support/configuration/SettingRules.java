@@ -34,6 +34,11 @@ public final class SettingRules {
     return name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
   }
 
+  /** As in the services, a name's case and separators do not count. */
+  public static boolean isSameName(String one, String other) {
+    return one.replaceAll("[._-]", "").equalsIgnoreCase(other.replaceAll("[._-]", ""));
+  }
+
   /** Whether Kabar reads this name. The environment also has the variables of other programs. */
   public static boolean isOfKabar(String name) {
     return OF_KABAR.matcher(name).matches();
