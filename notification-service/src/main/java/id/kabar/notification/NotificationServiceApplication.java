@@ -2,6 +2,9 @@ package id.kabar.notification;
 
 import id.kabar.notification.provider.CallLimits;
 import id.kabar.notification.settings.NotificationSettings;
+import id.kabar.support.link.HostLink;
+import id.kabar.support.link.Route;
+import java.io.IOException;
 import java.time.Clock;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -12,7 +15,8 @@ import org.springframework.context.annotation.Bean;
 @ConfigurationPropertiesScan
 class NotificationServiceApplication {
 
-  static void main(String[] args) {
+  static void main(String[] args) throws IOException {
+    HostLink.open(Route.MAIL, System.getenv());
     SpringApplication.run(NotificationServiceApplication.class, args);
   }
 

@@ -1,6 +1,9 @@
 package id.kabar.orders;
 
 import id.kabar.orders.order.TimeOrderedIds;
+import id.kabar.support.link.HostLink;
+import id.kabar.support.link.Route;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.UUID;
@@ -16,7 +19,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @EnableScheduling
 class OrderServiceApplication {
 
-  static void main(String[] args) {
+  static void main(String[] args) throws IOException {
+    HostLink.open(Route.DATABASE, System.getenv());
     SpringApplication.run(OrderServiceApplication.class, args);
   }
 

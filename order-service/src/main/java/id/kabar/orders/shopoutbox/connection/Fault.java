@@ -129,7 +129,7 @@ public record Fault(Kind kind, String detail, String fix) {
       "MySQL 8.4 no longer loads mysql_native_password. Check orders.shop-outbox.username, and run: alter user NAME identified with caching_sha2_password by 'PASSWORD'. That plugin needs TLS, or allowPublicKeyRetrieval=true in orders.shop-outbox.url. On MariaDB, install the account's plugin.";
 
   private static final String LISTEN =
-      " It must listen on the URL's address: see listen_addresses (PostgreSQL) or the last bind-address (MySQL, MariaDB). For host.docker.internal, that is Docker's address, usually 172.17.0.1. Before you change bind-address, read the warning in step 3 of docs/guides/go-live.md.";
+      " It must listen on the URL's address: see listen_addresses (PostgreSQL) or the last bind-address (MySQL, MariaDB). For a database on the machine of a server folder, change neither, and use the host link: docs/guides/one-server.md#reach-a-mail-server-or-database-on-this-machine";
 
   /** The drivers have no code for a TLS failure, and often no cause either. */
   static Fault ofConnecting(SQLException failure) {

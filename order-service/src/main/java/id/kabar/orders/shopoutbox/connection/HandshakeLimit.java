@@ -1,9 +1,12 @@
 package id.kabar.orders.shopoutbox.connection;
 
 import id.kabar.orders.shopoutbox.connection.GreetingSockets.Greeting;
+import id.kabar.support.link.HostLink;
+import id.kabar.support.link.Route;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -70,12 +73,22 @@ final class HandshakeLimit {
       if (cause.kind() == Fault.Kind.LOGIN_REJECTED) {
         throw new Fault.Diagnosed(countLogin(cause));
       }
+      if (cause.kind() == Fault.Kind.UNAVAILABLE && greeting.get() == Greeting.NONE) {
+        cause = linkFault(settings).orElse(cause);
+      }
       if (greeting.get() == Greeting.TIMED_OUT) {
         slowDown(cause);
       }
       throw new Fault.Diagnosed(
           greeting.get() == Greeting.RECEIVED && !isRejection(failure) ? count(cause) : cause);
     }
+  }
+
+  private static Optional<Fault> linkFault(ShopOutboxSettings settings) {
+    return Route.DATABASE.ports(Map.of("orders.shop-outbox.url", settings.url())).stream()
+        .flatMap(port -> HostLink.failure(port).stream())
+        .findFirst()
+        .map(cause -> new Fault(Fault.Kind.UNAVAILABLE, cause));
   }
 
   private synchronized void rejectIfPaused() {

@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import id.kabar.localstack.servers.Ports;
 import id.kabar.orders.shopoutbox.reading.ShopOutboxContract;
+import id.kabar.support.link.Forwarder;
+import id.kabar.support.link.HostLink;
 import id.kabar.testservers.Database;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -18,7 +22,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real driver, and a server that sends a few bytes and hangs up. */
@@ -105,8 +111,24 @@ class HandshakeLimitTest {
     driver = name;
     server.close();
 
-    assertThat(attempt().fix())
-        .contains("bind-address", "listen_addresses", "Docker's address", "read the warning");
+    assertThat(attempt().fix()).contains("bind-address", "listen_addresses", "use the host link");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mysql,", "mysql, sslMode=trust", "postgresql,", "postgresql, sslmode=require"})
+  void namesWhatTheHostLinkCannotReachAndRetriesWithoutLimit(
+      String name, String tls, @TempDir Path folder) throws IOException {
+    driver = name;
+    parameters = tls == null ? "" : tls;
+    server.close();
+    try (var _ = HostLink.listen(server.getLocalPort(), folder.resolve("socket"))) {
+      assertThat(attempt().cause()).contains("host-link does not run");
+
+      try (var _ = new Forwarder(folder.resolve("socket"), Ports.free())) {
+        assertThat(attempts(20, Duration.ZERO)).containsOnly(Fault.Kind.UNAVAILABLE);
+        assertThat(attempt().cause()).contains("Connection refused", "the host's localhost");
+      }
+    }
   }
 
   @ParameterizedTest

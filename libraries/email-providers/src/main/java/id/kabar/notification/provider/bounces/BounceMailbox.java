@@ -73,7 +73,7 @@ public class BounceMailbox {
     }
   }
 
-  /** The message adds the server's words to the summary, which is a constant. */
+  /** The message adds the server's words to the summary, which has none of them. */
   public static final class Unreadable extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -153,7 +153,12 @@ public class BounceMailbox {
       long last = uids.stream().reduce(known.uid, Math::max);
       return new Position(folder.uidValidity(), last, folder.passedOver());
     } catch (MessagingException | EmailNotSent e) {
-      throw new Unreadable(summaryOf(e), e, reached);
+      String summary =
+          Objects.requireNonNull(server)
+              .linkFailure()
+              .map("The server is unreachable: %s."::formatted)
+              .orElse(summaryOf(e));
+      throw new Unreadable(summary, e, reached);
     }
   }
 

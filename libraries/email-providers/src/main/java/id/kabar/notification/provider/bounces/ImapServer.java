@@ -3,12 +3,16 @@ package id.kabar.notification.provider.bounces;
 import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.provider.smtp.SmtpLogin;
+import id.kabar.support.link.HostLink;
+import id.kabar.support.link.Route;
 import id.kabar.support.tls.RequiredTls;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Store;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,6 +80,13 @@ final class ImapServer {
       throw e;
     }
     return store;
+  }
+
+  /** Why the host link has not reached this server. */
+  Optional<String> linkFailure() {
+    return Route.MAIL.ports(Map.of("email.bounces.url", url.group())).stream()
+        .findFirst()
+        .flatMap(HostLink::failure);
   }
 
   String folder() {

@@ -13,6 +13,7 @@ import id.kabar.notification.provider.Handover;
 import id.kabar.notification.provider.LimitedReply;
 import id.kabar.notification.provider.Stage;
 import id.kabar.notification.provider.smtp.SmtpAdvice.Greeting;
+import id.kabar.support.link.HostLink;
 import jakarta.mail.Address;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
@@ -23,6 +24,7 @@ import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.net.SocketException;
 import java.security.GeneralSecurityException;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,7 +90,13 @@ final class SmtpConnection extends SMTPTransport {
       if (stage == Stage.LOGIN) {
         login.onRejected();
       }
-      throw notSent(rejection != null ? rejection : connectFailure(e, host + ":" + port));
+      String server = host + ":" + port;
+      Optional<String> ofLink = HostLink.failure(port);
+      if (ofLink.isPresent() && greeting != Greeting.RECEIVED && rejection == null) {
+        greeting = Greeting.NONE; // only the link's port was open
+        throw notSent(FailureReport.noResponse(Stage.CONNECT, server + ": " + ofLink.get()));
+      }
+      throw notSent(rejection != null ? rejection : connectFailure(e, server));
     }
   }
 

@@ -14,6 +14,7 @@ import id.kabar.notification.provider.bounces.BounceMailbox.Unreadable;
 import id.kabar.notification.provider.smtp.GivenSmtp;
 import id.kabar.notification.provider.smtp.SmtpLogin;
 import id.kabar.notification.provider.smtp.SmtpLogins;
+import id.kabar.support.link.HostLink;
 import id.kabar.testservers.DovecotImap;
 import id.kabar.testservers.OidcIssuer;
 import id.kabar.testservers.Postfix;
@@ -157,6 +158,16 @@ class BounceMailboxIT {
     assertFails(
         mailbox(new BounceSettings("imap://localhost:" + Ports.free(), "", "", null)),
         "unreachable");
+  }
+
+  @Test
+  void namesAMissingHostLink(@TempDir Path folder) throws IOException {
+    int port = Ports.free();
+    try (var _ = HostLink.listen(port, folder.resolve("socket"))) {
+      assertFails(
+          mailbox(new BounceSettings("imap://localhost:" + port, "", "", null)),
+          "host-link does not run");
+    }
   }
 
   @Test

@@ -5,14 +5,20 @@ import static id.kabar.notification.provider.smtp.GivenSmtp.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import id.kabar.localstack.servers.Ports;
 import id.kabar.notification.provider.FailureReport;
 import id.kabar.notification.provider.Stage;
+import id.kabar.support.link.Forwarder;
+import id.kabar.support.link.HostLink;
 import id.kabar.testservers.ScriptedSmtp;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,6 +102,37 @@ class SmtpSettingsTest {
 
     server.close();
     assertThat(adviceOf(provider, "budi@example.com")).doesNotContain("protocol");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"spring.mail.protocol=smtp", "spring.mail.protocol=smtps"})
+  void namesWhatTheHostLinkCannotReach(String protocol, @TempDir Path folder) throws IOException {
+    int port = Ports.free();
+    var provider = given.provider(port, protocol);
+    try (var _ = HostLink.listen(port, folder.resolve("socket"))) {
+      assertThat(failureOf(provider, "budi@example.com").text()).contains("host-link does not run");
+
+      try (var _ = new Forwarder(folder.resolve("socket"), Ports.free())) {
+        var report = failureOf(provider, "budi@example.com");
+        assertThat(report.text()).contains("Connection refused", "the host's localhost");
+        assertThat(report.stage()).isEqualTo(Stage.CONNECT);
+        assertThat(adviceOf(provider, "budi@example.com")).doesNotContain("protocol");
+      }
+    }
+  }
+
+  @Test
+  void serverBehindTheHostLinkIsJudgedAsAnyOther(@TempDir Path folder) throws IOException {
+    int port = Ports.free();
+    var provider = given.provider(port);
+    try (var _ = HostLink.listen(port, folder.resolve("socket"));
+        var _ = new Forwarder(folder.resolve("socket"), server.port())) {
+      server.to("DATA", ScriptedSmtp.CLOSES);
+      assertThat(failureOf(provider, "budi@example.com").stage()).isEqualTo(Stage.DATA);
+
+      server.to(ScriptedSmtp.GREETING, ScriptedSmtp.CLOSES);
+      assertThat(adviceOf(provider, "budi@example.com")).contains("spring.mail.protocol=smtps");
+    }
   }
 
   @ParameterizedTest
