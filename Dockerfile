@@ -148,6 +148,15 @@ WORKDIR /app
 # Large emails fill the heap; without the C2 compiler the process then stays well below 256 MB.
 ENTRYPOINT ["java", "@java.options", "-XX:TieredStopAtLevel=1", "-jar", "email-stub.jar"]
 
+# The forwarder of a server folder: docs/reference/server-folder.md#the-host-link
+# It has no health check, because it serves as long as it runs. `up --wait` would fail on an inherited one that is disabled.
+FROM scratch AS host-link
+COPY --from=files /files /
+COPY --from=layers /layers/order-service/own/lib/shared-rules-*.jar /app/host-link.jar
+USER 10001:10001
+ENTRYPOINT ["/opt/java/bin/java", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", \
+  "-Xmx32m", "-cp", "/app/host-link.jar", "id.kabar.support.link.Forwarder"]
+
 # The kabar command, for a machine without Java: the service cli of compose.yaml.
 FROM runtime AS cli
 COPY --from=jars --chown=10001:10001 /kabar/lib/ lib/

@@ -176,7 +176,7 @@ final class StatusPage
     {
         [$host, $port, , $isIpv6] = $GLOBALS['wpdb']->parse_db_host(DB_HOST) ?: [DB_HOST, null, null, false];
         $isLocal = in_array($host, ['', 'localhost', '127.0.0.1', '::1'], true);
-        $server = ($isLocal ? 'host.docker.internal' : ($isIpv6 ? "[$host]" : $host)) . ':' . ($port ?: 3306);
+        $server = ($isLocal ? 'localhost' : ($isIpv6 ? "[$host]" : $host)) . ':' . ($port ?: 3306);
         $database = '`' . str_replace('`', '``', DB_NAME) . '`';
 
         $this->step([

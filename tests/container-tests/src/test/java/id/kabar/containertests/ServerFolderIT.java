@@ -75,6 +75,7 @@ class ServerFolderIT {
       assertThat(services.required(service).required("environment").propertyNames())
           .as(service)
           .filteredOn(name -> !name.matches("(SPRING_MAIL|SERVER)_.*")) // not on this class path
+          .filteredOn(name -> !name.equals("KABAR_PROFILES")) // read before Spring starts
           .allMatch(Settings.of(service)::knows);
     }
   }
@@ -126,6 +127,22 @@ class ServerFolderIT {
         .map(it -> it.path("healthcheck"))
         .map(it -> it.path("start_interval").asString() + ", " + it.path("interval").asString())
         .containsOnly("3s, 5m0s");
+  }
+
+  @Test
+  void hostLinkIsUnprivilegedAndSharesOneVolumeWithEachService() {
+    folder.set(Map.of("COMPOSE_PROFILES", "host-link"));
+    JsonNode services = services();
+
+    JsonNode link = services.required("host-link");
+    assertThat(link.path("read_only").asBoolean()).isTrue();
+    assertThat(link.path("cap_drop")).hasToString("[\"ALL\"]");
+    assertThat(services.propertyNames())
+        .filteredOn(name -> services.get(name).toString().contains("\"database-link\""))
+        .containsExactlyInAnyOrder("host-link", "order-service");
+    assertThat(services.propertyNames())
+        .filteredOn(name -> services.get(name).toString().contains("\"mail-link\""))
+        .containsExactlyInAnyOrder("host-link", "notification-service");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package id.kabar.oneserver;
 
 import id.kabar.operatorcli.output.ChildOutput;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -13,6 +14,12 @@ interface Compose {
 
   default HostNetworks networks() {
     return HostNetworks.read();
+  }
+
+  /** Whether a container of this Compose project runs on this machine. */
+  default boolean isRunning(String project) {
+    String label = "--filter=label=com.docker.compose.project=" + project;
+    return !Programs.output("docker", "ps", "--quiet", label).isBlank();
   }
 
   static Compose docker() {

@@ -22,16 +22,19 @@ record HostSetup(ServerFolder folder, HostNetworks host) {
   /** In the templates, a line that begins with a condition in brackets applies only then. */
   void write(Map<Question, String> answers, String shopPassword, String supportPassword) {
     Map<String, Object> values = new HashMap<>();
-    values.putAll(Map.of("subnet", folder.variable(SUBNET), "gateway", host.gateway()));
+    String subnet = folder.variables().getOrDefault(SUBNET, "");
+    values.putAll(Map.of("subnet", subnet, "gateway", host.gateway()));
     values.putAll(Map.of("backup", backupCommand(), "password", supportPassword));
     values.put("support", answers.getOrDefault(Question.SUPPORT_USER, ""));
     String conditions = answers.containsKey(Question.SUPPORT_USER) ? "support|" : "";
+    conditions += subnet.isEmpty() ? "" : "subnet|";
     String url = answers.get(Question.SHOP_DATABASE);
     if (url != null) {
       var shop = ShopDatabaseUrl.parse(url);
       values.putAll(Map.of("url", url, "port", shop.port(), "shopPassword", shopPassword));
       values.putAll(Map.of("database", shop.quote(shop.name()), "schema", shop.schema()));
       values.put("argument", quoted(shop.name()));
+      conditions += shop.postgres() && !subnet.isEmpty() ? "hba|" : "";
       conditions += shop.postgres() ? "table|postgres" : "table|mysql";
       folder.write(SQL, render("shop.sql", conditions, values), PRIVATE);
     }
@@ -54,7 +57,8 @@ record HostSetup(ServerFolder folder, HostNetworks host) {
     }
     String old = folder.variables().getOrDefault(SUBNET, "");
     String subnet = old.isEmpty() ? old : host.choose(host.uses(old) ? "" : old);
-    if (old.isEmpty()) { // the owner's rules may allow Docker's ranges, and no other
+    // The rules for a folder from before the setting may allow Docker's ranges, and no other.
+    if (!folder.variables().containsKey(SUBNET)) {
       Terminal.caution(
           "Docker chooses this folder's subnet. If pg_hba.conf or a firewall names one, see docs/guides/one-server.md#change-the-subnet.");
     } else if (!subnet.equals(old)) {
@@ -69,8 +73,13 @@ record HostSetup(ServerFolder folder, HostNetworks host) {
           folder.read(FILE).replace(old, subnet).replaceAll("PATH=.*(?= --keep)", command);
       text = text.replaceAll("(?<=,|listen on )(\\d+\\.){3}\\d+", host.gateway());
       folder.write(FILE, text, PRIVATE);
-      Terminal.info("%s has the cron line for this folder, and these rules:", FILE);
-      text.lines().filter(it -> it.startsWith(" ") && it.contains(subnet)).forEach(Terminal::info);
+      Terminal.info("%s has the cron line for this folder.", FILE);
+      if (!subnet.isEmpty()) {
+        Terminal.info("It also has these rules:");
+        text.lines()
+            .filter(it -> it.startsWith(" ") && it.contains(subnet))
+            .forEach(Terminal::info);
+      }
     }
   }
 

@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.operatorcli.keys.ApiKey;
 import id.kabar.serviceclient.ServerFailed;
+import id.kabar.support.link.HostLink;
+import id.kabar.support.link.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Writes a new server folder with generated secrets: all of it, or nothing. */
@@ -49,13 +52,15 @@ public final class NewServer {
   }
 
   String write(Map<Question, String> answers, HostNetworks host) {
-    String subnet = host.choose(answers.getOrDefault(Question.SUBNET, ""));
+    String profiles = needsLink(settings(answers)) ? HostLink.PROFILE : "";
+    String subnet =
+        needsSubnet(answers) ? host.choose(answers.getOrDefault(Question.SUBNET, "")) : "";
     ApiKey shop = key("shop", ApiKey.SHOP_SCOPES);
     ApiKey notifications = key("notifications", ApiKey.NOTIFICATION_SERVICE_SCOPES);
     claim();
     try {
       folder.createFolders();
-      writeSettings(".env", variables(subnet));
+      writeSettings(".env", variables(profiles, subnet));
       writeSettings("order-service.env", orderSettings(answers, shop, notifications));
       writeSettings("notification-service.env", notificationSettings(answers));
       // The container's user must be able to read the file; its folder keeps other users out.
@@ -68,6 +73,21 @@ public final class NewServer {
       throw e;
     }
     return shop.secret();
+  }
+
+  private static boolean needsLink(Map<String, String> settings) {
+    for (Route route : Route.values()) {
+      Optional<String> conflict = route.conflict(settings);
+      Question.require(conflict.isEmpty(), conflict.orElse(""));
+    }
+    return Stream.of(Route.values()).anyMatch(route -> !route.ports(settings).isEmpty());
+  }
+
+  /** The rules of a server that is reached at Docker's address must name the containers. */
+  private static boolean needsSubnet(Map<Question, String> answers) {
+    return answers.containsKey(Question.SUBNET)
+        || answers.values().stream()
+            .anyMatch(answer -> answer.toLowerCase(Locale.ROOT).contains("host.docker.internal"));
   }
 
   private static void requireUnused(Path path) {
@@ -125,9 +145,10 @@ public final class NewServer {
     return ApiKey.generate(name, List.of(scopes.split(",", -1)), random);
   }
 
-  private Map<String, String> variables(String subnet) {
+  private Map<String, String> variables(String profiles, String subnet) {
     Map<String, String> variables = new LinkedHashMap<>();
     variables.put("COMPOSE_PROJECT_NAME", ServerFolder.newProject(folder.path()));
+    variables.put(ServerFolder.PROFILES, profiles);
     variables.put(ServerFolder.SUBNET, subnet);
     variables.put("ORDER_SERVICE_PORT", Integer.toString(addresses.orders()));
     variables.put("NOTIFICATION_SERVICE_PORT", Integer.toString(addresses.operators()));

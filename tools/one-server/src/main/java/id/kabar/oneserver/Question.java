@@ -67,7 +67,7 @@ public enum Question {
       "--chat-webhook-file",
       "NOTIFICATION_ALERTS_WEBHOOK_URL",
       "URL of the chat's webhook for alerts (empty for none)"),
-  SUBNET(null, "--subnet", ServerFolder.SUBNET, "Subnet of the containers (empty for a free one)");
+  SUBNET(null, "--subnet", ServerFolder.SUBNET, "Subnet of the containers");
 
   /** Each provider has one secret. It is never an argument, which all users can see. */
   public static final String SECRET_OPTION = "--secret-file";
@@ -151,7 +151,7 @@ public enum Question {
     return switch (this) {
       case FROM -> sender(text);
       case PROVIDER -> provider(text.toLowerCase(Locale.ROOT));
-      case SMTP_HOST -> host(text);
+      case SMTP_HOST -> LOOPBACK.matcher(text).matches() ? "localhost" : host(text);
       case SMTP_PORT -> Integer.toString(port(text));
       case SES_REGION -> region(text);
       case HTTP_URL, CHAT_WEBHOOK -> url(text);
@@ -197,9 +197,6 @@ public enum Question {
 
   private static String host(String host) {
     require(
-        !LOOPBACK.matcher(host).matches(),
-        "In a container, localhost is the container itself. For a server on this machine, use host.docker.internal, and let it listen on Docker's address too, usually 172.17.0.1.");
-    require(
         host.matches("[\\w-]+(\\.[\\w-]+)*\\.?"),
         "Write only a host name or an IPv4 address, such as smtp.example.com, without a scheme or port.");
     return host;
@@ -221,6 +218,9 @@ public enum Question {
     try {
       URI url = new URI(text);
       require(String.valueOf(url.getScheme()).matches("https?") && url.getHost() != null, fix);
+      require(
+          !LOOPBACK.matcher(url.getHost()).matches(),
+          "In a container, localhost is the container itself. For an HTTP server on this machine, use host.docker.internal, and let it listen on Docker's address too, usually 172.17.0.1.");
       host(url.getHost());
       return text;
     } catch (URISyntaxException e) {

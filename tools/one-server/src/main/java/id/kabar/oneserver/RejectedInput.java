@@ -51,7 +51,7 @@ final class RejectedInput {
   private void check(String name, String value, String place) {
     successors.forEach(
         (old, successor) -> {
-          if (ServiceSettings.isSameName(old, name)) {
+          if (SettingRules.isSameName(old, name)) {
             fixes.add(
                 "Rename the setting %s of %s to %s (%s)."
                     .formatted(name, place, successor, SettingRules.variable(successor)));

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
+import id.kabar.support.link.HostLink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -40,6 +41,8 @@ public final class ServerFolder {
   static final String READABLE_FOLDER = "rwxr-xr-x";
 
   static final String SUBNET = "KABAR_SUBNET";
+
+  static final String PROFILES = "COMPOSE_PROFILES";
 
   private static final String ENV = ".env";
 
@@ -106,6 +109,11 @@ public final class ServerFolder {
   /** The release that its images are built from. */
   public Release release() {
     return new Release(Path.of(variable("KABAR_RELEASE")), variable("KABAR_VERSION"));
+  }
+
+  /** Whether its services reach this machine as localhost. */
+  public boolean hasHostLink() {
+    return HostLink.isAmong(variables().getOrDefault(PROFILES, ""));
   }
 
   /** The variables in {@code .env}. */

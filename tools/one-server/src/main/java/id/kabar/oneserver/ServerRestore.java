@@ -83,6 +83,21 @@ public final class ServerRestore {
             .formatted(otherDeployment(), folder, source, release.version(), lost);
   }
 
+  /**
+   * Rejects a copy beside the server that was backed up, because both would take rows from the
+   * shop's table. A folder that an earlier attempt has unpacked is such a copy too.
+   */
+  public void rejectRunningOriginal() {
+    Map<String, String> saved = EnvFile.parse(backup.env());
+    String original = saved.getOrDefault("COMPOSE_PROJECT_NAME", "");
+    boolean isCopy = isNew() || (!folder.project().equals(original) && otherDeployment().isEmpty());
+    if (isCopy && compose.isRunning(original)) {
+      throw new IllegalArgumentException(
+          "The server of this backup, the Compose project %s, runs on this machine. A copy would take rows from the shop's live table and email your customers, so nothing was changed. To test the backup, run `./kabar restore --check FILE`. To move the server, first run `docker compose down` in its folder."
+              .formatted(original));
+    }
+  }
+
   /** A warning, or nothing. A server that was set up from a backup has kept only the password. */
   private String otherDeployment() {
     Map<String, String> saved = EnvFile.parse(backup.env());
@@ -102,6 +117,7 @@ public final class ServerRestore {
    * @param restored runs when the data is restored, before the services start
    */
   public void run(boolean save, boolean shopRestored, Runnable restored) {
+    rejectRunningOriginal();
     try (var _ = backups.lock()) {
       if (isNew()) {
         markUnfinished();

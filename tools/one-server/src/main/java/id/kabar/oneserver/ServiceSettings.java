@@ -1,5 +1,8 @@
 package id.kabar.oneserver;
 
+import static java.util.stream.Collectors.toMap;
+
+import id.kabar.support.configuration.SettingRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -23,7 +26,9 @@ record ServiceSettings(String service, JsonNode environment, JsonNode volumes) {
 
   /** The name as the owner has spelled it, with its value. */
   Optional<Map.Entry<String, String>> find(String name) {
-    return variables().filter(variable -> isSameName(variable.getKey(), name)).findFirst();
+    return variables()
+        .filter(variable -> SettingRules.isSameName(variable.getKey(), name))
+        .findFirst();
   }
 
   /** Those that are set. */
@@ -32,6 +37,10 @@ record ServiceSettings(String service, JsonNode environment, JsonNode volumes) {
         .propertyStream()
         .map(variable -> Map.entry(variable.getKey(), text(variable.getValue())))
         .filter(variable -> !variable.getValue().isEmpty());
+  }
+
+  Map<String, String> asMap() {
+    return variables().collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** The existing file or folder of this machine that the container sees at a path. */
@@ -50,10 +59,6 @@ record ServiceSettings(String service, JsonNode environment, JsonNode volumes) {
 
   private static Path target(JsonNode volume) {
     return Path.of(text(volume.path("target")));
-  }
-
-  static boolean isSameName(String one, String other) {
-    return relaxed(one).equals(relaxed(other));
   }
 
   /** Empty if it is unset. */
@@ -76,9 +81,5 @@ record ServiceSettings(String service, JsonNode environment, JsonNode volumes) {
 
   private static String text(JsonNode value) {
     return value.asString("").replace("$$", "$").strip();
-  }
-
-  private static String relaxed(String name) {
-    return name.replaceAll("[._-]", "").toUpperCase(Locale.ROOT);
   }
 }

@@ -4,6 +4,8 @@ import static id.kabar.oneserver.EnvFile.line;
 
 import id.kabar.operatorcli.keys.ApiKey;
 import id.kabar.serviceclient.ServerFailed;
+import id.kabar.support.link.HostLink;
+import id.kabar.support.link.Route;
 import id.kabar.support.tls.RequiredTls;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ final class SettingsCheck {
   private final ServiceSettings orders;
   private final ServiceSettings notifications;
   private final ServiceSettings relay;
+  private final ServiceSettings link;
   private final boolean hadOldDefaults;
   private final boolean hadOldAccess;
   private final boolean hadOptionalAudience;
@@ -49,6 +52,7 @@ final class SettingsCheck {
     this.orders = ServiceSettings.of("order-service", configuration);
     this.notifications = ServiceSettings.of("notification-service", configuration);
     this.relay = ServiceSettings.of("outbox-relay", configuration);
+    this.link = ServiceSettings.of(HostLink.PROFILE, configuration);
     this.hadOldDefaults = Release.isNewer(SAFE_DEFAULTS, version);
     this.hadOldAccess = Release.isNewer(SAFE_ACCESS, version);
     this.hadOptionalAudience = Release.isNewer(REQUIRED_AUDIENCE, version);
@@ -69,14 +73,20 @@ final class SettingsCheck {
       checkCustomers();
     }
     checkShopDatabase();
+    if (folder.hasHostLink()) {
+      checkLink(Route.DATABASE, orders);
+      checkLink(Route.MAIL, notifications);
+    }
     if (hadOldDefaults) {
       checkLogin();
       checkOwnKey();
     }
     Optional<String> advice =
-        Stream.concat(
-                uncheckedImports().filter(_ -> hadOptionalAudience).stream(),
-                howToKeepIdempotencyKeys().filter(_ -> hadOldDefaults).stream())
+        Stream.of(
+                uncheckedImports().filter(_ -> hadOptionalAudience),
+                howToKeepIdempotencyKeys().filter(_ -> hadOldDefaults),
+                howToReachLocalhost().filter(_ -> !folder.hasHostLink()))
+            .flatMap(Optional::stream)
             .reduce((first, second) -> first + "\n\n" + second);
     if (changes.isEmpty()) {
       return advice;
@@ -161,6 +171,25 @@ final class SettingsCheck {
                   joint + (postgres ? "sslmode=prefer" : "sslMode=disable"))
               + " # as before, which may be unencrypted");
     }
+  }
+
+  /** The Compose files of an older release have no forwarder to compare with. */
+  private void checkLink(Route route, ServiceSettings settings) {
+    route.conflict(settings.asMap()).ifPresent(changes::add);
+    List<Integer> ports = route.ports(settings.asMap());
+    if (!link.environment().isMissingNode() && !route.ports(link.asMap()).containsAll(ports)) {
+      changes.add(
+          "%1$s needs the ports %2$s of localhost, but host-link reads only the env files. Move the URL, host and port from compose.override.yaml to %1$s.env."
+              .formatted(route.service(), ports));
+    }
+  }
+
+  /** Only advice, because the owner may run a proxy in the service's own network namespace. */
+  private Optional<String> howToReachLocalhost() {
+    return Route.DATABASE.ports(orders.asMap()).isEmpty()
+            && Route.MAIL.ports(notifications.asMap()).isEmpty()
+        ? Optional.empty()
+        : Optional.of("The settings name localhost, but " + HostLink.SWITCH_ON + ".");
   }
 
   /** Another {@code sslMode}, or {@code useSSL}, decides as it did before. */

@@ -33,7 +33,7 @@ record ShopDatabaseUrl(boolean postgres, String host, int port, String name, Str
         "Kabar cannot use a database name with a leading hyphen, /, ?, =, %, ${ or a line break.");
     boolean postgres = url.group("postgres") != null;
     boolean local = Question.LOOPBACK.matcher(url.group("host")).matches();
-    String host = local ? "host.docker.internal" : url.group("host");
+    String host = local ? "localhost" : url.group("host");
     int port =
         url.group("port") != null ? Question.port(url.group("port")) : postgres ? 5432 : 3306;
     String query = url.group("query").replaceFirst("([?&])schema=", "$1currentSchema="); // Prisma's

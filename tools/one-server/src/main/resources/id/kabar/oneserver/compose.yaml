@@ -11,7 +11,7 @@ x-build: &build
 # Docker restarts nothing because of the result. A starting container is still checked every few seconds.
 x-healthcheck: &healthcheck {interval: 5m, retries: 2, timeout: 30s, start_period: 600s, start_interval: 3s}
 
-# The memory limits add up to 3 GB.
+# The memory limits add up to 3 GB, without host-link.
 services:
   orders-db:
     extends: {file: compose.base.yaml, service: orders-db}
@@ -66,6 +66,8 @@ services:
       SPRING_DATASOURCE_HIKARI_MAX_LIFETIME: &connection-lifetime 0
       OPERATOR_PASSWORD: &operator-password ${OPERATOR_PASSWORD:?is missing from .env}
       ORDERS_ACCESS_REQUIRED: "true"
+      KABAR_PROFILES: &profiles ${COMPOSE_PROFILES:-} # whether host-link runs
+    volumes: ["database-link:/link/database:ro"]
     extra_hosts: &this-server ["host.docker.internal:host-gateway"]
     depends_on:
       orders-db: {condition: service_healthy}
@@ -101,8 +103,10 @@ services:
       OPERATOR_PASSWORD: *operator-password
       NOTIFICATION_ORDERS_TOKENFILE: /run/secrets/orders-key
       SERVER_FORWARDHEADERSSTRATEGY: native # the client's address and HTTPS, as the reverse proxy reports them
+      KABAR_PROFILES: *profiles
     secrets: [orders-key]
     volumes:
+      - mail-link:/link/mail:ro
       - {type: bind, source: ./templates, target: /templates, read_only: true}
       - {type: bind, source: ./plugins, target: /app/plugins, read_only: true}
     extra_hosts: *this-server
@@ -113,6 +117,20 @@ services:
     ports:
       - "127.0.0.1:${NOTIFICATION_SERVICE_PORT:?is missing from .env}:9082"
       - "127.0.0.1:${WEBHOOK_PORT:?is missing from .env}:9083"
+
+  # Makes localhost in the services' settings mean this machine: docs/reference/server-folder.md#the-host-link
+  host-link:
+    extends: {file: compose.base.yaml, service: hardened}
+    profiles: [host-link]
+    image: ${COMPOSE_PROJECT_NAME}/host-link:${KABAR_VERSION}
+    build: {<<: *build, target: host-link}
+    pull_policy: never
+    env_file: [order-service.env, notification-service.env] # for the ports, which it takes from the services' own settings
+    environment: {JAVA_TOOL_OPTIONS: "", JDK_JAVA_OPTIONS: ""} # those in the files are for the services
+    network_mode: host
+    volumes: ["database-link:/link/database", "mail-link:/link/mail"]
+    mem_limit: 96m
+    stop_grace_period: 90s # it waits for the emails in flight
 
 secrets:
   orders-key: {file: ./secrets/orders-key}
@@ -129,3 +147,5 @@ volumes:
   orders-db:
   notifications-db:
   kafka:
+  database-link: &sockets {driver_opts: {type: tmpfs, device: tmpfs, o: "size=64k,uid=10001,gid=10001,mode=0700"}}
+  mail-link: *sockets

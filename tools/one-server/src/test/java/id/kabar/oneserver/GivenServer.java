@@ -42,6 +42,9 @@ final class GivenServer implements Compose, InstantSource {
 
   HostNetworks networks = new HostNetworks("", "", "");
 
+  /** The Compose projects that run on this machine. */
+  List<String> running = List.of();
+
   /** What compose.override.yaml adds to the output of {@code docker compose config}. */
   final ObjectNode override = JsonMapper.shared().createObjectNode();
 
@@ -120,6 +123,11 @@ final class GivenServer implements Compose, InstantSource {
   @Override
   public HostNetworks networks() {
     return networks;
+  }
+
+  @Override
+  public boolean isRunning(String project) {
+    return running.contains(project);
   }
 
   /** Each backup is a day later than the previous one. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostSetupTest {
 
@@ -44,37 +44,22 @@ class HostSetupTest {
     write("mariadb://db/my-`shop");
 
     assertThat(server.folder.read("secrets/shop.sql")).contains("on `my-``shop`.kabar_outbox");
-    assertThat(server.folder.read(HostSetup.FILE)).contains("[mysqld]").doesNotContain("pg_hba");
+    assertThat(server.folder.read(HostSetup.FILE)).contains("sudo mysql").doesNotContain("pg_hba");
   }
 
   @ParameterizedTest
-  @CsvSource({"postgres, postgresql@.service, postgresql", "mysql, mysql, mysql"})
-  void startsTheDatabaseAfterDocker(String scheme, String edited, String restarted) {
-    write(scheme + "://localhost/shop");
+  @ValueSource(strings = {"postgres", "mysql"})
+  void localDatabaseNeedsOnlyTheTableAndAUserAlsoAfterARestore(String scheme) throws IOException {
+    write(scheme + "://localhost/shop", "");
+    server.folder.set(Map.of("COMPOSE_PROFILES", "host-link"));
 
-    assertThat(server.folder.read(HostSetup.FILE))
-        .containsSubsequence(
-            "Create the table",
-            "secrets/shop.sql",
-            "ufw allow",
-            "systemctl edit " + edited,
-            "[Unit]",
-            "After=docker.service",
-            "systemctl restart " + restarted);
-  }
+    ServerFolder restored = restoreInto(root.resolve("new"));
 
-  @Test
-  void warnsThatMysqlNeedsDockersAddressToStart() {
-    write("mysql://localhost/shop");
-
-    assertThat(server.folder.read(HostSetup.FILE))
-        .containsSubsequence(
-            "Replace the line",
-            "mysqld.cnf",
-            "50-server.cnf",
-            "does not start",
-            "firewall blocks port 3306",
-            "0.0.0.0");
+    assertThat(restored.hasHostLink()).isTrue();
+    assertThat(restored.variables()).containsEntry("KABAR_SUBNET", "");
+    assertThat(restored.read(HostSetup.FILE))
+        .containsSubsequence("Create the table", "secrets/shop.sql", "--folder " + restored)
+        .doesNotContain("listen", "pg_hba", "firewall", "restart");
   }
 
   @Test
@@ -90,13 +75,18 @@ class HostSetupTest {
   @Test
   void restoredFilesStayPrivateAndNameTheNewMachinesAddress() throws IOException {
     write("postgres://db/shop");
+    String of013 = "  listen_addresses = 'localhost,172.17.0.1'\n";
+    server.folder.write(
+        HostSetup.FILE, server.folder.read(HostSetup.FILE) + of013, ServerFolder.PRIVATE);
     server.networks = new HostNetworks("", "bridge 10.9.0.0/16 10.9.0.1", "");
 
     ServerFolder restored = restoreInto(root.resolve("new"));
 
     assertThat(Files.getPosixFilePermissions(restored.path().resolve("secrets/shop.sql")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-    assertThat(restored.read(HostSetup.FILE)).contains(",10.9.0.1'").doesNotContain("172.17.0.1");
+    assertThat(restored.read(HostSetup.FILE))
+        .contains("listen on 10.9.0.1.", "'localhost,10.9.0.1'")
+        .doesNotContain("172.17.0.1");
   }
 
   @Test
@@ -128,7 +118,11 @@ class HostSetupTest {
   }
 
   private void write(String url) {
-    server.folder.set(Map.of("KABAR_SUBNET", SUBNET));
+    write(url, SUBNET);
+  }
+
+  private void write(String url, String subnet) {
+    server.folder.set(Map.of("KABAR_SUBNET", subnet));
     new HostSetup(server.folder, server.networks)
         .write(Map.of(Question.SHOP_DATABASE, Question.SHOP_DATABASE.read(url)), "a", "b");
   }

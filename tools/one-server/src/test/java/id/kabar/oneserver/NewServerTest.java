@@ -84,7 +84,7 @@ class NewServerTest {
     server.write(
         Map.of(
             Question.SHOP_DATABASE,
-            "jdbc:postgresql://db:5432/shop",
+            "jdbc:postgresql://host.docker.internal:5432/shop",
             Question.SUPPORT_USER,
             "sari"),
         HOST);
@@ -100,6 +100,37 @@ class NewServerTest {
             notifications.get("OPERATOR_USERS_SARI_PASSWORD"), folder.variable("KABAR_SUBNET"));
     assertThat(folder.read("compose.yaml")).contains("${KABAR_SUBNET");
     assertThat(permissions(parent.resolve(HostSetup.FILE))).isEqualTo("rw-------");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SHOP_DATABASE, postgres://localhost:5432/shop, true, false",
+    "SMTP_HOST, 127.0.0.1, true, false",
+    "SHOP_DATABASE, mysql://db.example/shop, false, false",
+    "SMTP_HOST, Host.Docker.Internal, false, true",
+    "HTTP_URL, http://host.docker.internal:8089, false, true",
+    "SUBNET, 10.83.7.0/24, false, true"
+  })
+  void setsUpTheLinkAndASubnetOnlyIfAnAnswerNeedsThem(
+      Question question, String answer, boolean link, boolean subnet) {
+    var server = new NewServer(parent, ADDRESSES, Release.running());
+    server.write(Map.of(question, question.read(answer)), HOST);
+
+    ServerFolder folder = server.folder();
+    assertThat(folder.hasHostLink()).isEqualTo(link);
+    assertThat(folder.read("compose.yaml").contains("${KABAR_SUBNET")).isEqualTo(subnet);
+    assertThat(folder.read(HostSetup.FILE).contains("firewall")).isEqualTo(subnet);
+  }
+
+  @Test
+  void rejectsALocalServerOnAPortOfTheServiceAndWritesNothing() {
+    var server = new NewServer(parent, ADDRESSES, Release.running());
+    var answers = Map.of(Question.SMTP_HOST, "localhost", Question.SMTP_PORT, "9082");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> server.write(answers, HOST))
+        .withMessageContaining("notification-service cannot reach localhost:9082");
+    assertThat(parent).isEmptyDirectory();
   }
 
   @Test

@@ -17,6 +17,8 @@ class QuestionTest {
           FROM      | Toko, Inc. <a+b@bücher.example> | Toko, Inc. <a+b@bücher.example>
           PROVIDER  | SendGrid                        | sendgrid
           SMTP_HOST | host.docker.internal            | host.docker.internal
+          SMTP_HOST | LocalHost                       | localhost
+          SMTP_HOST | ::1                             | localhost
           CURRENCY  | ' eur '                         | EUR
           TIME_ZONE | asia/jakarta                    | Asia/Jakarta
           LANGUAGES | DE, pt_br                       | de,pt-BR
@@ -24,11 +26,11 @@ class QuestionTest {
           SENDERS   | a@x.example; y.example @z.example | a@x.example,@y.example,@z.example
           SUPPORT_USER  | Sari2                     | sari2
           SUBNET        | 192.168.200.16/28         | 192.168.200.16/28
-          SHOP_DATABASE | postgres://app@localhost/shop | jdbc:postgresql://host.docker.internal:5432/shop
-          SHOP_DATABASE | postgresql+psycopg://[::1]:6432/a b | jdbc:postgresql://host.docker.internal:6432/a%20b
+          SHOP_DATABASE | postgres://app@localhost/shop | jdbc:postgresql://localhost:5432/shop
+          SHOP_DATABASE | postgresql+psycopg://[::1]:6432/a b | jdbc:postgresql://localhost:6432/a%20b
           SHOP_DATABASE | jdbc:postgresql://db:1/s?user=a@b&sslmode=require | jdbc:postgresql://db:1/s?sslmode=require
           SHOP_DATABASE | postgresql://db/passes?schema=app | jdbc:postgresql://db:5432/passes?currentSchema=app
-          SHOP_DATABASE | mysql://127.0.0.1/a%20b?user=root | jdbc:mysql://host.docker.internal:3306/a b
+          SHOP_DATABASE | mysql://127.0.0.1/a%20b?user=root | jdbc:mysql://localhost:3306/a b
           SHOP_DATABASE | jdbc:mariadb://db:3307/shop | jdbc:mysql://db:3307/shop
           """)
   void normalizesAValidAnswer(Question question, String answer, String setting) {
@@ -46,8 +48,6 @@ class QuestionTest {
           FROM          | Toko Sari                | Write one sender
           FROM          | a@x.example, b@x.example | Write one sender
           PROVIDER      | mailgun                  | Choose one of smtp
-          SMTP_HOST     | LocalHost                | host.docker.internal
-          SMTP_HOST     | 127.0.0.1                | host.docker.internal
           SMTP_HOST     | smtp.example.com:587     | without a scheme or port
           SMTP_PORT     | 65536                    | between 1 and 65535
           SES_REGION    | Jakarta                  | Region code

@@ -74,6 +74,35 @@ class ServerRestoreTest {
   }
 
   @Test
+  void rejectsACopyBesideTheRunningOriginalButNotARestoreInPlace() throws IOException {
+    Path file = server.backUp(14);
+    Path copy = Files.createDirectory(root.resolve("copy"));
+    server.running = List.of("kabar-old");
+
+    assertThatThrownBy(() -> server.restore(file, copy, "1.9.0"))
+        .hasMessageContainingAll("kabar-old", "--check");
+    assertThat(copy).isEmptyDirectory();
+    assertThat(server.steps).isEmpty();
+
+    restore(file);
+    assertThat(server.steps).endsWith("start");
+  }
+
+  @Test
+  void rejectsTheRepeatOfACopyIfTheOriginalRunsAgain() throws IOException {
+    Path file = server.backUp(14);
+    Path copy = root.resolve("copy");
+    server.running = List.of("kabar-staging");
+    server.failing = "pause";
+    assertThatThrownBy(() -> server.restore(file, copy, "1.9.0"))
+        .hasMessageContaining("repeat the restore");
+
+    server.running = List.of("kabar-old");
+
+    assertThatThrownBy(() -> server.restore(file, copy, "1.9.0")).hasMessageContaining("--check");
+  }
+
+  @Test
   void failedPauseStartsNothingAndCannotBeContinued() {
     Path file = server.backUp(14);
     server.failing = "pause";

@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -372,6 +373,49 @@ class SettingsCheckTest {
 
     assertThat(server.steps).endsWith("start");
     assertThat(server.databases.values()).containsOnly("first");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://localhost/shop",
+        "SPRING_MAIL_HOST=localhost"
+      })
+  void advisesTheHostLinkForLocalhost(String setting) {
+    add(server.folder, setting);
+    assertThat(check("0.14.0")).get().asString().contains("COMPOSE_PROFILES=host-link");
+
+    server.folder.set(Map.of("COMPOSE_PROFILES", "host-link"));
+    assertThat(check("0.14.0")).isEmpty();
+  }
+
+  @Test
+  void rejectsALinkedPortThatTheServiceUsesOrTheForwarderDoesNotKnow() {
+    server.folder.set(Map.of("COMPOSE_PROFILES", "host-link"));
+    var forwarder = server.override.withObject("/services/host-link/environment");
+    forwarder.put("SPRING_MAIL_HOST", "localhost").put("SPRING_MAIL_PORT", "25");
+
+    add(server.folder, "SPRING_MAIL_HOST=localhost", "SPRING_MAIL_PORT=9083");
+    assertThatThrownBy(() -> check("0.14.0")).hasMessageContaining("uses that port itself");
+
+    add(server.folder, "SPRING_MAIL_PORT=26");
+    assertThatThrownBy(() -> check("0.14.0"))
+        .hasMessageContainingAll("[26]", "to notification-service.env");
+
+    forwarder.put("SPRING_MAIL_PORT", "26");
+    assertThat(check("0.14.0")).isEmpty();
+  }
+
+  @Test
+  void upgradeConvertsNothingInAFolderWithoutTheHostLink() throws IOException {
+    server.folder.set(Map.of("KABAR_SUBNET", "10.83.7.0/24"));
+    add(server.folder, "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://host.docker.internal/shop");
+
+    server.upgrade("0.14.0");
+
+    assertThat(server.folder.hasHostLink()).isFalse();
+    assertThat(server.folder.read("compose.yaml"))
+        .contains("${KABAR_SUBNET", "host.docker.internal:host-gateway");
   }
 
   private Optional<String> check(String version) {

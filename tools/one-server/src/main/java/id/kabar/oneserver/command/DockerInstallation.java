@@ -1,5 +1,6 @@
 package id.kabar.oneserver.command;
 
+import id.kabar.oneserver.ServerFolder;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
@@ -12,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds what would make the first start fail with an obscure error. Needs no running engine. */
+/**
+ * Finds what would make the first start fail with an obscure error. Works without a running engine.
+ */
 final class DockerInstallation {
 
   private DockerInstallation() {}
@@ -20,6 +23,29 @@ final class DockerInstallation {
   static void warn(Map<String, String> environment) {
     problems(environment.getOrDefault("PATH", ""))
         .forEach(problem -> Terminal.error("warning: %s", problem));
+  }
+
+  /** An engine that does not respond is not reported, because `init` does not need one. */
+  static void warnWithoutHostNetwork(ServerFolder folder) {
+    String info = "docker info -f '{{.ServerVersion}} {{.OperatingSystem}} {{.SecurityOptions}}'";
+    try {
+      if (folder.hasHostLink()
+          && lacksHostNetwork(
+              Programs.run(Path.of("/"), List.of("sh", "-c", info), Duration.ofSeconds(30))
+                  .output())) {
+        Terminal.error(
+            "warning: this Docker may give a container no access to this machine's localhost, as with rootless Docker before 29.5, userns-remap and Docker Desktop. Let the database or mail server listen on another address of this machine, and name that address in the settings: docs/guides/one-server.md#without-the-host-link");
+      }
+    } catch (ServerFailed e) {
+      Terminal.error("warning: cannot check Docker: %s", e.getMessage());
+    }
+  }
+
+  /** Reads the engine's version, operating system and security options. */
+  static boolean lacksHostNetwork(String info) {
+    return info.contains("Docker Desktop")
+        || info.contains("name=userns")
+        || (info.contains("name=rootless") && info.matches("(?s)(2[0-8]|29\\.[0-4])\\..*"));
   }
 
   static List<String> problems(String searchPath) {

@@ -75,12 +75,12 @@ public final class Init implements Runnable {
     answer("--shop-name", "NAME", "Name of the shop in emails.");
     answer("--from", "SENDER", "Sender, as ADDRESS or 'NAME <ADDRESS>'.");
     answer("--provider", "NAME", "smtp, resend, ses, postmark, sendgrid or http.");
-    answer("--smtp-host", "HOST", "Mail server; host.docker.internal for one on this machine.");
+    answer("--smtp-host", "HOST", "Mail server; localhost for one on this machine.");
     answer("--smtp-port", "PORT", "Its port. Default: 587 or 25 with a login, otherwise 25.");
     answer(
         "--smtp-user",
         "NAME",
-        "User name, if the mail server requires a login. The login requires TLS.");
+        "User name, if the mail server requires a login. The login requires TLS, except on localhost.");
     answer("--ses-region", "REGION", "AWS Region of Amazon SES.");
     answer("--ses-access-key-id", "ID", "AWS access key. Default: the instance's role.");
     answer("--http-url", "URL", "Base URL of the provider http.");
@@ -117,7 +117,7 @@ public final class Init implements Runnable {
     answer(
         "--subnet",
         "CIDR",
-        "Private IPv4 range from which the containers connect. Default: a random free /24.");
+        "Private IPv4 range from which the containers connect. Default: a random free /24 if a host is host.docker.internal; otherwise Docker chooses.");
   }
 
   /** Adds an option that answers a {@link Question}. */
@@ -153,6 +153,7 @@ public final class Init implements Runnable {
     }
     addresses.ports().forEach(Init::warnIfInUse);
     DockerInstallation.warn(environment);
+    DockerInstallation.warnWithoutHostNetwork(folder);
   }
 
   private int port(@Nullable Integer chosen, int standard) {

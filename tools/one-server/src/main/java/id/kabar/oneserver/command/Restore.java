@@ -10,7 +10,6 @@ import id.kabar.serviceclient.Programs;
 import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -86,18 +85,20 @@ public final class Restore implements Callable<Integer> {
       return recover(restore);
     }
     DockerInstallation.warn(System.getenv());
+    restore.rejectRunningOriginal();
     Terminal.caution("%s", restore.plan());
     if (!confirmed && !ask("Type yes to continue: ").equals("yes")) {
       Terminal.error("Nothing was changed.");
       return 1;
     }
-    restore.run(!noSave, shopRestored, () -> announce(restore.backedUpAt()));
+    restore.run(!noSave, shopRestored, () -> announce(restore));
     return recover(restore);
   }
 
   /** Printed before the start, so that the owner has it even if that fails. */
-  private static void announce(Instant backedUpAt) {
-    Terminal.good("Restored the backup of %s.", backedUpAt);
+  private static void announce(ServerRestore restore) {
+    DockerInstallation.warnWithoutHostNetwork(restore.folder());
+    Terminal.good("Restored the backup of %s.", restore.backedUpAt());
     Terminal.info("Nothing is sent yet. If this command ends early, repeat it with --continue.");
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DockerInstallationTest {
@@ -36,6 +37,21 @@ class DockerInstallationTest {
     Files.createSymbolicLink(folder.resolve("docker"), install("snap", "true"));
 
     assertThat(problems()).singleElement().asString().contains("as a snap");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "28.2.2 Ubuntu 24.04 [name=seccomp name=cgroupns], false",
+    "28.2.2 Debian [name=seccomp name=rootless], true",
+    "29.4.1 Debian [name=rootless], true",
+    "29.5.0 Debian [name=rootless], false",
+    "29.10.0 Debian [name=rootless], false",
+    "29.5.0 Debian [name=userns], true",
+    "29.5.0 Docker Desktop [name=seccomp], true",
+    "'', false"
+  })
+  void recognizesAnEngineWithoutTheHostsNetwork(String info, boolean lacks) {
+    assertThat(DockerInstallation.lacksHostNetwork(info)).isEqualTo(lacks);
   }
 
   private List<String> problems() {

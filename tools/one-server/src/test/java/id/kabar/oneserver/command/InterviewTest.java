@@ -46,7 +46,7 @@ class InterviewTest {
   @Test
   void asksOnlyForTheChosenProviderAndAgainAfterAnInvalidAnswer() {
     var typed =
-        new ArrayDeque<>(List.of("smtp", "localhost", "mail.example", "", "sari", "pa$$", "de fr"));
+        new ArrayDeque<>(List.of("smtp", "mail:25", "mail.example", "", "sari", "pa$$", "de fr"));
 
     assertThat(new Interview(options, Map.of(), _ -> typed.remove()).answers())
         .containsEntry(Question.SMTP_HOST, "mail.example")
