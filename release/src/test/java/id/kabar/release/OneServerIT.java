@@ -49,7 +49,8 @@ class OneServerIT extends ServerWithShop {
     assertThat(sh(guideBlock("kabar email test").lines().toList().get(1)))
         .contains("The provider accepted the email");
     awaitEmail("you");
-    crashRelay();
+    crash("outbox-relay");
+    awaitHealthyRestart("outbox-relay");
     sell("row-before");
     payAndReceive("before");
     awaitEmail("row-before");
@@ -91,8 +92,11 @@ class OneServerIT extends ServerWithShop {
     sell("row-outage");
     insertRow("shipment", "{\"orderNumber\": \"row-after\", \"reference\": \"S\"}");
 
+    Path empty = Files.createDirectory(home.resolve("new server"));
+    assertThat(run("kabar restore --yes --folder '%s' '%s'".formatted(empty, backup)))
+        .satisfies(failsWith("restore --check"));
     sh("docker compose down --volumes --timeout 1");
-    enter(Files.createDirectory(home.resolve("new server")));
+    enter(empty);
     assertThat(run("kabar restore '%s'".formatted(backup))).satisfies(failsWith("--yes"));
     assertThat(folder).isEmptyDirectory();
     // The second declaration includes the rows that have waited in the table.
@@ -115,13 +119,10 @@ class OneServerIT extends ServerWithShop {
     assertThat(run("kabar status").output()).containsPattern("(?i)order-service.* not.ready");
   }
 
-  /** Docker takes `docker kill` for a deliberate stop, so the signal comes from a neighbor. */
-  private void crashRelay() {
-    String relay = sh("docker compose ps --quiet outbox-relay").strip();
-    sh(
-        "docker run --rm --network none --pid container:%s --user 10001 --entrypoint sh postgres:18-alpine -c 'kill -SEGV 1' || test $? = 137"
-            .formatted(relay));
-    String state = "docker inspect -f '{{.RestartCount}} {{.State.Health.Status}}' " + relay;
+  private void awaitHealthyRestart(String service) {
+    String state =
+        "docker inspect -f '{{.RestartCount}} {{.State.Health.Status}}' $(docker compose ps --all --quiet %s)"
+            .formatted(service);
     eventually().until(() -> sh(state).strip().equals("1 healthy"));
   }
 
@@ -169,7 +170,7 @@ class OneServerIT extends ServerWithShop {
 
     assertThat(sh("docker compose ps --format '{{.Image}}'").lines())
         .filteredOn(image -> image.endsWith(":" + NEXT_VERSION))
-        .hasSize(3);
+        .hasSize(4);
     assertThat(run("'%s/bin/kabar' upgrade".formatted(first))).satisfies(failsWith("To go back"));
   }
 

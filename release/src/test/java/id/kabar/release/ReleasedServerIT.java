@@ -253,7 +253,8 @@ class ReleasedServerIT {
    * volume is new, which is declared as in a move to new servers.
    */
   private void givenReleasedServer() {
-    // The restore of the same release runs meanwhile, with the fixture's ports and subnet.
+    // The restore of the same release runs meanwhile, with the fixture's ports and subnet, and
+    // requires that the fixture's project does not run.
     int port = Ports.free();
     String subnet = "10.%s.%s.0/24".formatted(port / 256, port % 256);
     sh(
@@ -261,6 +262,7 @@ class ReleasedServerIT {
         cp -Rp '%1$s/server/.' .
         sed -i.released 's/^ORDER_SERVICE_PORT=.*/ORDER_SERVICE_PORT=%2$s/
           s/^NOTIFICATION_SERVICE_PORT=.*/NOTIFICATION_SERVICE_PORT=%3$s/
+          s/^COMPOSE_PROJECT_NAME=.*/&-upgraded/
           s|^KABAR_SUBNET=.*|KABAR_SUBNET=%5$s|
           s/^WEBHOOK_PORT=.*/WEBHOOK_PORT=%4$s/' .env
         rm .env.released

@@ -29,8 +29,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A server folder with a mail server and a shop's database, which both outlive Kabar's volumes. The
- * name of an order is also its address; those named row-… come through the shop's outbox.
+ * A server folder with a mail server and a shop's database, which both outlive Kabar's volumes and
+ * listen only on this machine's localhost. The name of an order is also its address; those named
+ * row-… come through the shop's outbox.
  */
 abstract class ServerWithShop {
 
@@ -41,6 +42,8 @@ abstract class ServerWithShop {
 
   private final int ordersPort = Ports.free();
   private final int webhookPort = Ports.free();
+  private final int shopPort = Ports.free();
+  private final int smtpPort = Ports.free();
   private final URI mailpit = URI.create("http://127.0.0.1:" + Ports.free());
   private final List<Path> folders = new ArrayList<>();
   private final String shopVolume = "kabar-test-shop-" + UUID.randomUUID();
@@ -62,22 +65,27 @@ abstract class ServerWithShop {
   }
 
   void initAndStart() throws IOException {
+    init("postgres://localhost:" + shopPort, "--smtp-port " + smtpPort);
+    addMailServer();
+    addShopDatabase();
+    sh("docker compose up -d --wait");
+  }
+
+  /** Runs the command of the guide's trial, with another database server and SMTP port. */
+  void init(String database, String smtp) throws IOException {
     release = UnpackedRelease.shared();
     folder = home;
     String init =
         guideBlock("kabar init")
             .replaceFirst("--domain .*", guideBlock("--smtp-port 1025"))
-            .replace("localhost", "shop")
+            .replace("postgres://localhost:5432", database)
             .replace("kabar init ~/kabar", "init server")
-            .replace("host.docker.internal", "mail");
+            .replace("--smtp-port 1025", smtp);
     JsonNode created =
         json(
             "%s --currency IDR --orders-port %s --operator-port %s --webhook-port %s"
                 .formatted(init, ordersPort, Ports.free(), webhookPort));
     enter(home.resolve("server"));
-    addMailServer();
-    addShopDatabase();
-    sh("docker compose up -d --wait");
     shop =
         ServiceClient.of(URI.create("http://127.0.0.1:" + ordersPort))
             .withTimeout(Duration.ofMinutes(1))
@@ -95,7 +103,8 @@ abstract class ServerWithShop {
             entrypoint: [/mailpit, --database=/mail/mailpit.db, --disable-version-check, --smtp-disable-rdns, --smtp-allowed-recipients=example, --block-remote-css-and-fonts]
             user: "%s"
             volumes: ["%s:/mailpit:ro", "%s:/mail"]
-            ports: ["127.0.0.1:%s:8025"]
+            network_mode: host
+            command: ["--listen=127.0.0.1:%s", "--smtp=127.0.0.1:%s"]
           notification-service:
             environment: {EMAIL_POSTMARK_WEBHOOK_CREDENTIALS: "mail:reports"}
         """
@@ -103,7 +112,8 @@ abstract class ServerWithShop {
                 Files.getAttribute(home, "unix:uid"),
                 ExternalProgram.require("mailpit").toRealPath(),
                 Files.createDirectory(home.resolve("mail")),
-                mailpit.getPort()));
+                mailpit.getPort(),
+                smtpPort));
   }
 
   /** Its volume is external, so it outlives those of Kabar. */
@@ -115,12 +125,14 @@ abstract class ServerWithShop {
             + """
           shop:
             image: postgres:18-alpine
-            environment: {POSTGRES_PASSWORD: shop, POSTGRES_DB: shop}
+            environment: {POSTGRES_PASSWORD: shop, POSTGRES_DB: shop, PGPORT: %s}
+            network_mode: host
+            command: [postgres, -c, listen_addresses=127.0.0.1]
             volumes: ["shop:/var/lib/postgresql"]
         volumes:
           shop: {external: true, name: %s}
         """
-                .formatted(shopVolume));
+                .formatted(shopPort, shopVolume));
     sh("docker volume create %s && docker compose up -d shop".formatted(shopVolume));
     eventually()
         .until(
@@ -129,10 +141,10 @@ abstract class ServerWithShop {
                     == 0);
     inShop(Files.readString(Path.of("../examples/sql/postgresql.sql")));
     inShop(Files.readString(folder.resolve("secrets/shop.sql")));
-    // Kabar gets in only by the generated rule, so it must keep its subnet in every new network.
+    // Debian's default rule for TCP
     sh(
         """
-        { echo 'local all all trust'; grep scram-sha-256 secrets/setup.txt; } |
+        { echo 'local all all trust'; echo 'host all all 127.0.0.1/32 scram-sha-256'; } |
           docker compose exec -T shop sh -c 'cat >"$PGDATA/pg_hba.conf"'
         """);
     inShop("select pg_reload_conf()");
@@ -147,6 +159,13 @@ abstract class ServerWithShop {
         .filter(block -> block.contains(text))
         .findFirst()
         .orElseThrow(() -> new AssertionError(GUIDE + " has no code block with " + text));
+  }
+
+  /** Docker takes `docker kill` for a deliberate stop, so the signal comes from a neighbor. */
+  void crash(String service) {
+    sh(
+        "docker run --rm --network none --pid container:$(docker compose ps --quiet %s) --user 10001 --entrypoint sh postgres:18-alpine -c 'kill -SEGV 1' || test $? = 137"
+            .formatted(service));
   }
 
   void sell(String order) {

@@ -49,7 +49,7 @@ public final class Prove implements Callable<Integer> {
       scenarios    | 19 | system-tests: *IT -Dgroups=proof,slow&sql | crashes in a burst, the data-loss scripts, Postfix, the remote CLI, MariaDB, and the slow SQL tests on PostgreSQL 18
       containers   | 17 | container-tests: id.kabar.containertests.*IT -Dgroups=proof | Compose passes chaos/all and keeps its data and its memory limits, and the kind overlay's pods send an email; requires Docker
       kind         | 22 | container-tests: KindIT           | a new kind cluster passes chaos/all, a rolling restart and the deletion of every pod; requires Docker, kind and kubectl
-      one-server   | 15 | kabar-release: *IT                | a server is upgraded, lost twice and restored in place, and every email is accounted for; requires Docker
+      one-server   | 15 | kabar-release: *IT                | a server goes live beside MariaDB and Postfix, is upgraded, lost twice and restored in place, and every email is accounted for; requires Docker
       training     |  9 | container-tests: TrainedImagesIT  | with either AOT_TRAINING, each service image has a usable cache and stays within its size; requires Docker
       stub         |  2 | email-stub: EmailStubIT           | 100,000 emails pass through the small heap of email-stub
       soak         | 17 |                                   | memory, files, threads and tables stay flat during 15 minutes of load

@@ -1,0 +1,155 @@
+package id.kabar.release;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import id.kabar.localstack.servers.Ports;
+import id.kabar.testservers.ExternalProgram;
+import id.kabar.testservers.MySqlServer;
+import id.kabar.testservers.MySqlServer.Product;
+import id.kabar.testservers.OnlyInProof;
+import id.kabar.testservers.Postfix;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A shop goes live without a change to its MariaDB and Postfix, which listen on localhost. A
+ * firewall drops everything that Kabar's network sends to this machine.
+ */
+@OnlyInProof(
+    name = "one-server",
+    coveredBy = {"OneServerIT", "HostLinkTest", "ShopSqlIT"})
+class GoLiveIT extends ServerWithShop {
+
+  private static final int BATCH = 60;
+  private static final String MAILBOX = "customers@example.com";
+
+  @AutoClose private MySqlServer database;
+  @AutoClose private Postfix postfix;
+  private final List<String> orders = new ArrayList<>();
+
+  @Test
+  void noEmailArrivesTwiceOrIsMissingWithoutADeadLetter() throws IOException {
+    ExternalProgram.require("iptables");
+    database = MySqlServer.start(Product.MARIADB, "--skip-name-resolve=OFF");
+    database.createDatabase("shop");
+    database.execute("shop", "create user if not exists ''@localhost");
+    // As in Debian, it accepts the emails of localhost without a login.
+    postfix =
+        Postfix.start(
+            List.of(MAILBOX),
+            "smtpd_tls_security_level = may",
+            "mynetworks = 127.0.0.0/8",
+            "smtpd_relay_restrictions = permit_mynetworks, reject",
+            "smtpd_sender_restrictions =");
+
+    init("mysql://localhost:" + database.port(), "--smtp-port " + postfix.port());
+    database.execute("shop", Files.readString(Path.of("../examples/sql/mysql.sql")));
+    database.execute("shop", Files.readString(folder.resolve("secrets/shop.sql")));
+    sh("docker compose create");
+    String rule = dropRuleForKabarsBridge();
+    sh("iptables --insert " + rule);
+    try {
+      sh("docker compose up -d --wait");
+      assertThat(kabar("email test --to " + MAILBOX)).contains("The provider accepted the email");
+      assertThat(kabar("doctor")).contains("kabar_outbox is usable");
+      sellDuringFaults();
+      assertEveryEmailIsAccountedFor();
+      assertCausesAreNamed();
+    } finally {
+      sh("iptables --delete " + rule);
+    }
+  }
+
+  /** Like ufw's default, it lets only the responses to this machine's own connections pass. */
+  private String dropRuleForKabarsBridge() {
+    String network =
+        sh(". ./.env; docker network inspect -f '{{.Id}}' \"$COMPOSE_PROJECT_NAME\"_default");
+    assertThat(network.strip()).matches("\\p{XDigit}{64}");
+    return "INPUT --in-interface br-%.12s --match conntrack ! --ctstate ESTABLISHED,RELATED --jump DROP"
+        .formatted(network);
+  }
+
+  private void sellDuringFaults() {
+    sellAndAwaitAnEmail();
+    crash("host-link");
+    sellAndAwaitAnEmail();
+    assertThat(sh("docker inspect -f '{{.RestartCount}}' $(docker compose ps --quiet host-link)"))
+        .isEqualToIgnoringNewLines("1");
+
+    database.stop();
+    eventually()
+        .until(
+            () ->
+                run("kabar doctor")
+                    .text()
+                    .contains("Connection refused at port " + database.port()));
+    database.start();
+    sellAndAwaitAnEmail();
+  }
+
+  private void sellAndAwaitAnEmail() {
+    List<String> batch =
+        IntStream.range(orders.size(), orders.size() + BATCH)
+            .mapToObj("ORDER-%03d"::formatted)
+            .toList();
+    orders.addAll(batch);
+    String row =
+        "('payment', '{\"orderNumber\": \"%s\", \"customerEmail\": \"%s\", \"totalAmount\": 1500}')";
+    List<String> rows = batch.stream().map(order -> row.formatted(order, MAILBOX)).toList();
+    database.execute(
+        "shop", "insert into kabar_outbox (type, payload) values " + String.join(", ", rows));
+    eventually()
+        .pollInterval(Duration.ofMillis(50))
+        .until(() -> arrived().stream().anyMatch(batch::contains));
+  }
+
+  private void assertEveryEmailIsAccountedFor() throws IOException {
+    eventually()
+        .untilAsserted(
+            () -> {
+              var accounted = new ArrayList<>(arrived());
+              accounted.addAll(
+                  json("dead-letters list --state OPEN").findValuesAsString("orderNumber"));
+              assertThat(accounted).containsAll(orders);
+            });
+    assertThat(json("reconcile --wait 120").at("/balance/waiting").asInt()).isZero();
+    assertThat(arrived()).doesNotHaveDuplicates();
+  }
+
+  private void assertCausesAreNamed() throws IOException {
+    sh("docker compose stop host-link");
+    assertThat(run("kabar email test --to " + MAILBOX))
+        .satisfies(failsWith("host-link does not run"));
+    eventually()
+        .until(
+            () -> run("kabar doctor").text().contains("does not forward port " + database.port()));
+
+    int closed = Ports.free();
+    Files.writeString(
+        folder.resolve("notification-service.env"), "SPRING_MAIL_PORT=" + closed + "\n", APPEND);
+    sh("docker compose up -d --wait");
+    for (String command : List.of("kabar email test --to " + MAILBOX, "kabar doctor")) {
+      assertThat(run(command).text())
+          .contains("Connection refused at port " + closed)
+          .doesNotContain("smtps");
+    }
+  }
+
+  /** The order numbers in the subjects. */
+  private List<String> arrived() throws IOException {
+    Pattern subject = Pattern.compile("(?m)^Subject: .*(ORDER-\\d+)");
+    return postfix.emailsOf(MAILBOX).stream()
+        .flatMap(email -> subject.matcher(email).results())
+        .map(found -> found.group(1))
+        .toList();
+  }
+}
