@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import java.sql.SQLException;
 
 /** The user of a server folder's shop.sql, who connects from localhost through the host link. */
 @Tag("slow")
@@ -30,7 +31,7 @@ class ShopSqlIT {
   @ParameterizedTest
   @CsvSource({"MARIADB, OFF", "MARIADB, ON", "MYSQL, OFF"})
   void logsInWithAndWithoutAnAnonymousUser(Product product, String skipNameResolve)
-      throws IOException {
+      throws IOException, SQLException {
     new NewServer(folder, new Addresses(8080, 9082, 9083, null), Release.running())
         .write(Map.of(Question.SHOP_DATABASE, "jdbc:mysql://localhost:3306/shop"));
     String password =
@@ -46,11 +47,19 @@ class ShopSqlIT {
       server.createDatabase("shop");
       server.execute("shop", "create table kabar_outbox (id int)");
       server.execute("shop", Files.readString(folder.resolve("secrets/shop.sql")));
-      kabar.execute("insert into kabar_outbox values (1)");
+      assertThat(insertInANewSession(kabar)).isOne();
 
       server.execute("shop", "create user if not exists ''@localhost");
 
-      assertThat(kabar.texts("select id from kabar_outbox")).containsExactly("1");
+      assertThat(insertInANewSession(kabar)).isOne();
+    }
+  }
+
+  /** A reused connection would not log in again, and would keep the forwarder from closing. */
+  private static int insertInANewSession(Database database) throws SQLException {
+    try (var connection = database.connect();
+        var statement = connection.createStatement()) {
+      return statement.executeUpdate("insert into kabar_outbox values (1)");
     }
   }
 }
