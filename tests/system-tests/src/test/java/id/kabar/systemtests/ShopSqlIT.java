@@ -15,12 +15,12 @@ import id.kabar.testservers.MySqlServer.Product;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.sql.SQLException;
 
 /** The user of a server folder's shop.sql, who connects from localhost through the host link. */
 @Tag("slow")
