@@ -134,8 +134,7 @@ class GoLiveIT extends ServerWithShop {
             () -> run("kabar doctor").text().contains("does not forward port " + database.port()));
 
     int closed = Ports.free();
-    Files.writeString(
-        folder.resolve("notification-service.env"), "SPRING_MAIL_PORT=" + closed + "\n", APPEND);
+    Files.writeString(folder.resolve(".env"), "KABAR_SMTP_PORT=" + closed + "\n", APPEND);
     sh("docker compose up -d --wait");
     for (String command : List.of("kabar email test --to " + MAILBOX, "kabar doctor")) {
       assertThat(run(command).text())

@@ -115,8 +115,25 @@ class OneServerIT extends ServerWithShop {
     kabar("doctor --strict");
 
     kabar("status");
+    startWithTheDefaultMailPort();
     sh("docker compose stop orders-db"); // Docker needs minutes to notice the consequence
     assertThat(run("kabar status").output()).containsPattern("(?i)order-service.* not.ready");
+  }
+
+  /**
+   * The service binds port 25 without root. The link still forwards only Mailpit's port, so nothing
+   * connects to port 25 of this machine.
+   */
+  private void startWithTheDefaultMailPort() {
+    assertThat(sh("grep '^KABAR_SMTP_PORT=' .env").strip()).endsWith("=" + smtpPort);
+    String link = sh("docker compose ps --quiet host-link");
+
+    sh("sed -i.old '/^SPRING_MAIL_PORT=/d' notification-service.env");
+    sh("docker compose up -d --wait");
+
+    assertThat(sh("docker compose ps --quiet host-link")).isNotBlank().isEqualTo(link);
+    assertThat(run("kabar email test --to you@example.com"))
+        .satisfies(failsWith("does not forward port 25"));
   }
 
   private void awaitHealthyRestart(String service) {

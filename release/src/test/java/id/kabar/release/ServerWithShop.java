@@ -43,7 +43,7 @@ abstract class ServerWithShop {
   private final int ordersPort = Ports.free();
   private final int webhookPort = Ports.free();
   private final int shopPort = Ports.free();
-  private final int smtpPort = Ports.free();
+  final int smtpPort = Ports.free();
   private final URI mailpit = URI.create("http://127.0.0.1:" + Ports.free());
   private final List<Path> folders = new ArrayList<>();
   private final String shopVolume = "kabar-test-shop-" + UUID.randomUUID();

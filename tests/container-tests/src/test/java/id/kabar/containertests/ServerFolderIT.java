@@ -146,6 +146,27 @@ class ServerFolderIT {
   }
 
   @Test
+  void hostLinkGetsOnlyThePortsWhichTheServicesShare(@TempDir Path parent) {
+    var server = new NewServer(parent, new Addresses(8080, 9082, 9083, null), Release.running());
+    server.write(
+        Map.of(
+            Question.SHOP_DATABASE, "jdbc:mysql://localhost:3306/shop?sslMode=trust",
+            Question.SMTP_HOST, "localhost",
+            Question.SMTP_PORT, "25"));
+    folder = server.folder();
+    folder.set(Map.of("KABAR_DATABASE_PORT", "3307", "KABAR_SMTP_PORT", "26"));
+    JsonNode services = services();
+
+    assertThat(services.at("/host-link/environment").properties())
+        .map(variable -> variable.getKey() + "=" + variable.getValue().asString())
+        .containsOnly("KABAR_DATABASE_PORT=3307", "KABAR_SMTP_PORT=26", "KABAR_IMAP_PORT=");
+    assertThat(services.at("/order-service/environment/ORDERS_SHOP_OUTBOX_URL").asString())
+        .isEqualTo("jdbc:mysql://localhost:3307/shop?sslMode=trust");
+    assertThat(services.at("/notification-service/environment/SPRING_MAIL_PORT").asString())
+        .isEqualTo("26");
+  }
+
+  @Test
   void noPasswordHasADefault() {
     List<String> passwords =
         folder.variables().keySet().stream().filter(name -> name.endsWith("_PASSWORD")).toList();

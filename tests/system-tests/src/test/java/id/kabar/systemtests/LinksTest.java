@@ -35,7 +35,7 @@ class LinksTest {
   /** These messages of 0.12.0 name a page, and say in words what the reader finds there. */
   @ParameterizedTest
   @CsvSource({
-    "guides/go-live.md,    3. Let Kabar read the table, bind-address",
+    "guides/go-live.md,    3. Let Kabar read the table, A warning for MySQL and MariaDB",
     "guides/one-server.md, Reach a mail server,         Join its network",
     "guides/one-server.md, Where settings go,           secrets/orders-key",
     "guides/one-server.md, Add TLS,                     Caddyfile",

@@ -42,8 +42,8 @@ class ShopSqlIT {
     var kabar = new Database(url, "kabar", password);
 
     try (var server = MySqlServer.start(product, "--skip-name-resolve=" + skipNameResolve);
-        var _ = new Forwarder(folder.resolve("socket"), server.port());
-        var _ = HostLink.listen(port, folder.resolve("socket"))) {
+        var _ = new Forwarder(folder.resolve("socket"), server.port())) {
+      HostLink.listen(port, folder.resolve("socket"));
       server.createDatabase("shop");
       server.execute("shop", "create table kabar_outbox (id int)");
       server.execute("shop", Files.readString(folder.resolve("secrets/shop.sql")));

@@ -63,6 +63,13 @@ class HostSetupTest {
   }
 
   @Test
+  void databaseOnLocalhostNeedsNoRuleEvenWithASubnet() {
+    write("postgres://localhost/shop");
+
+    assertThat(server.folder.read(HostSetup.FILE)).contains(SUBNET).doesNotContain("pg_hba");
+  }
+
+  @Test
   void restoreKeepsAFreeSubnetAndPointsTheCronLineToItsFolder() throws IOException {
     write("postgres://db/shop");
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -120,6 +121,30 @@ class NewServerTest {
     assertThat(folder.hasHostLink()).isEqualTo(link);
     assertThat(folder.read("compose.yaml").contains("${KABAR_SUBNET")).isEqualTo(subnet);
     assertThat(folder.read(HostSetup.FILE).contains("firewall")).isEqualTo(subnet);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "localhost, 1025, 1025, ${KABAR_SMTP_PORT}",
+    "localhost, , '25,465,587',",
+    "smtp.example.com, 2525, '', 2525"
+  })
+  void statesEachLinkedPortOnce(
+      String host, @Nullable String port, String forwarded, @Nullable String setting) {
+    var server = new NewServer(parent, ADDRESSES, Release.running());
+    var answers = new EnumMap<>(Map.of(Question.SMTP_HOST, host));
+    answers.put(Question.SHOP_DATABASE, "jdbc:postgresql://localhost:6432/shop?sslmode=require");
+    answers.compute(Question.SMTP_PORT, (_, _) -> port);
+    server.write(answers, HOST);
+
+    ServerFolder folder = server.folder();
+    assertThat(folder.variables())
+        .containsEntry("KABAR_DATABASE_PORT", "6432")
+        .containsEntry("KABAR_SMTP_PORT", forwarded);
+    assertThat(folder.read("order-service.env"))
+        .contains("=\"jdbc:postgresql://localhost:${KABAR_DATABASE_PORT}/shop?sslmode=require\"");
+    assertThat(EnvFile.parse(folder.read("notification-service.env")).get("SPRING_MAIL_PORT"))
+        .isEqualTo(setting);
   }
 
   @Test

@@ -80,12 +80,21 @@ class ServerRestoreTest {
     server.running = List.of("kabar-old");
 
     assertThatThrownBy(() -> server.restore(file, copy, "1.9.0"))
-        .hasMessageContainingAll("kabar-old", "--check");
+        .hasMessageContainingAll("docker compose -p kabar-old down", "--check");
     assertThat(copy).isEmptyDirectory();
     assertThat(server.steps).isEmpty();
 
     restore(file);
     assertThat(server.steps).endsWith("start");
+  }
+
+  @Test
+  void planForANewFolderNamesTheCommandThatRemovesTheOldServer() throws IOException {
+    Path file = server.backUp(14);
+
+    var copy = new ServerRestore(file, root.resolve("c"), server.release("1.9.0"), server, server);
+
+    assertThat(copy.plan()).contains("docker compose -p kabar-old down");
   }
 
   @Test

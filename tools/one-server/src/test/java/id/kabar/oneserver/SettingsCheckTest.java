@@ -376,34 +376,26 @@ class SettingsCheckTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://localhost/shop",
-        "SPRING_MAIL_HOST=localhost"
-      })
-  void advisesTheHostLinkForLocalhost(String setting) {
+  @CsvSource({
+    "ORDERS_SHOP_OUTBOX_URL=jdbc:mysql://localhost/shop, KABAR_DATABASE_PORT, 3306",
+    "SPRING_MAIL_HOST=localhost, KABAR_SMTP_PORT, '25, 465, 587'",
+    "EMAIL_BOUNCES_URL=imap://localhost, KABAR_IMAP_PORT, 143"
+  })
+  void rejectsAPortThatTheHostLinkDoesNotForward(String setting, String variable, String ports) {
+    server.folder.set(Map.of("COMPOSE_PROFILES", "host-link", variable, "26,x"));
     add(server.folder, setting);
-    assertThat(check("0.14.0")).get().asString().contains("COMPOSE_PROFILES=host-link");
+    assertThatThrownBy(() -> check("0.14.0")).hasMessageContainingAll(ports, variable, ".env");
 
-    server.folder.set(Map.of("COMPOSE_PROFILES", "host-link"));
+    server.folder.set(Map.of(variable, ports));
     assertThat(check("0.14.0")).isEmpty();
   }
 
   @Test
-  void rejectsALinkedPortThatTheServiceUsesOrTheForwarderDoesNotKnow() {
-    server.folder.set(Map.of("COMPOSE_PROFILES", "host-link"));
-    var forwarder = server.override.withObject("/services/host-link/environment");
-    forwarder.put("SPRING_MAIL_HOST", "localhost").put("SPRING_MAIL_PORT", "25");
-
+  void rejectsALinkedPortThatTheServiceUses() {
+    server.folder.set(Map.of("COMPOSE_PROFILES", "host-link", "KABAR_SMTP_PORT", "9083"));
     add(server.folder, "SPRING_MAIL_HOST=localhost", "SPRING_MAIL_PORT=9083");
+
     assertThatThrownBy(() -> check("0.14.0")).hasMessageContaining("uses that port itself");
-
-    add(server.folder, "SPRING_MAIL_PORT=26");
-    assertThatThrownBy(() -> check("0.14.0"))
-        .hasMessageContainingAll("[26]", "to notification-service.env");
-
-    forwarder.put("SPRING_MAIL_PORT", "26");
-    assertThat(check("0.14.0")).isEmpty();
   }
 
   @Test

@@ -6,14 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
@@ -33,14 +35,14 @@ class HostLinkTest {
   private Path socket;
   private int port;
   @AutoClose private ServerSocket server;
-  @AutoClose Closeable link;
+  private final List<Socket> held = new ArrayList<>();
 
   @BeforeEach
   void listen(@TempDir Path folder) throws IOException {
     socket = folder.resolve("socket");
     server = new ServerSocket(0, 50, LOCALHOST);
     port = freePort();
-    link = HostLink.listen(port, socket);
+    HostLink.listen(port, socket);
   }
 
   @Test
@@ -98,7 +100,7 @@ class HostLinkTest {
     }
 
     Files.delete(socket);
-    assertThat(failureOfAConnection()).contains("does not forward port " + port);
+    assertThat(failureOfAConnection()).contains("does not forward port " + port, ".env");
   }
 
   @Test
@@ -109,6 +111,39 @@ class HostLinkTest {
       assertThat(failureOfAConnection())
           .startsWith("Connection refused at port")
           .doesNotContain("host-link");
+    }
+  }
+
+  @Test
+  void namesAServerThatDoesNotRespond() throws IOException {
+    try (var _ = forward()) {
+      try {
+        fillBacklog();
+
+        assertThat(failureOfAConnection()).contains("timed out at port");
+      } finally {
+        closeServerAndHeldConnections();
+      }
+    }
+  }
+
+  @Test
+  void rejectsTheConnectionsAboveTheLimitUntilOneEnds() throws IOException {
+    try (var _ = forward()) {
+      try {
+        for (int i = 0; i < 64; i++) {
+          held.add(connect());
+          held.add(server.accept());
+        }
+        assertThat(failureOfAConnection()).contains("already carries 64 connections");
+
+        server.close();
+        held.getFirst().close();
+
+        await().until(() -> failureOfAConnection().startsWith("Connection refused"));
+      } finally {
+        closeServerAndHeldConnections();
+      }
     }
   }
 
@@ -172,8 +207,29 @@ class HostLinkTest {
     return task;
   }
 
+  /** The kernel then ignores further attempts to connect. */
+  private void fillBacklog() {
+    assertThatIOException()
+        .isThrownBy(
+            () -> {
+              for (int i = 0; i < 100; i++) {
+                held.add(new Socket());
+                held.getLast().connect(server.getLocalSocketAddress(), 500);
+              }
+            })
+        .isInstanceOf(SocketTimeoutException.class);
+  }
+
+  private void closeServerAndHeldConnections() throws IOException {
+    server.close();
+    for (Socket connection : held) {
+      connection.close();
+    }
+  }
+
   private String failureOfAConnection() throws IOException {
     try (Socket client = connect()) {
+      client.setSoTimeout(20_000);
       assertThat(client.getInputStream().read()).isEqualTo(-1);
     }
     return HostLink.failure(port).orElseThrow();

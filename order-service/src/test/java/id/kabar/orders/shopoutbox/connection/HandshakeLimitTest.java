@@ -121,13 +121,12 @@ class HandshakeLimitTest {
     driver = name;
     parameters = tls == null ? "" : tls;
     server.close();
-    try (var _ = HostLink.listen(server.getLocalPort(), folder.resolve("socket"))) {
-      assertThat(attempt().cause()).contains("host-link does not run");
+    HostLink.listen(server.getLocalPort(), folder.resolve("socket"));
+    assertThat(attempt().cause()).contains("host-link does not run");
 
-      try (var _ = new Forwarder(folder.resolve("socket"), Ports.free())) {
-        assertThat(attempts(20, Duration.ZERO)).containsOnly(Fault.Kind.UNAVAILABLE);
-        assertThat(attempt().cause()).contains("Connection refused", "the host's localhost");
-      }
+    try (var _ = new Forwarder(folder.resolve("socket"), Ports.free())) {
+      assertThat(attempts(20, Duration.ZERO)).containsOnly(Fault.Kind.UNAVAILABLE);
+      assertThat(attempt().cause()).contains("Connection refused", "the host's localhost");
     }
   }
 

@@ -163,11 +163,11 @@ class BounceMailboxIT {
   @Test
   void namesAMissingHostLink(@TempDir Path folder) throws IOException {
     int port = Ports.free();
-    try (var _ = HostLink.listen(port, folder.resolve("socket"))) {
-      assertFails(
-          mailbox(new BounceSettings("imap://localhost:" + port, "", "", null)),
-          "host-link does not run");
-    }
+    HostLink.listen(port, folder.resolve("socket"));
+
+    assertFails(
+        mailbox(new BounceSettings("imap://localhost:" + port, "", "", null)),
+        "host-link does not run");
   }
 
   @Test

@@ -109,15 +109,14 @@ class SmtpSettingsTest {
   void namesWhatTheHostLinkCannotReach(String protocol, @TempDir Path folder) throws IOException {
     int port = Ports.free();
     var provider = given.provider(port, protocol);
-    try (var _ = HostLink.listen(port, folder.resolve("socket"))) {
-      assertThat(failureOf(provider, "budi@example.com").text()).contains("host-link does not run");
+    HostLink.listen(port, folder.resolve("socket"));
+    assertThat(failureOf(provider, "budi@example.com").text()).contains("host-link does not run");
 
-      try (var _ = new Forwarder(folder.resolve("socket"), Ports.free())) {
-        var report = failureOf(provider, "budi@example.com");
-        assertThat(report.text()).contains("Connection refused", "the host's localhost");
-        assertThat(report.stage()).isEqualTo(Stage.CONNECT);
-        assertThat(adviceOf(provider, "budi@example.com")).doesNotContain("protocol");
-      }
+    try (var _ = new Forwarder(folder.resolve("socket"), Ports.free())) {
+      var report = failureOf(provider, "budi@example.com");
+      assertThat(report.text()).contains("Connection refused", "the host's localhost");
+      assertThat(report.stage()).isEqualTo(Stage.CONNECT);
+      assertThat(adviceOf(provider, "budi@example.com")).doesNotContain("protocol");
     }
   }
 
@@ -125,8 +124,8 @@ class SmtpSettingsTest {
   void serverBehindTheHostLinkIsJudgedAsAnyOther(@TempDir Path folder) throws IOException {
     int port = Ports.free();
     var provider = given.provider(port);
-    try (var _ = HostLink.listen(port, folder.resolve("socket"));
-        var _ = new Forwarder(folder.resolve("socket"), server.port())) {
+    HostLink.listen(port, folder.resolve("socket"));
+    try (var _ = new Forwarder(folder.resolve("socket"), server.port())) {
       server.to("DATA", ScriptedSmtp.CLOSES);
       assertThat(failureOf(provider, "budi@example.com").stage()).isEqualTo(Stage.DATA);
 
