@@ -181,9 +181,10 @@ final class StatusPage
 
         $this->step([
             __("As the database's administrator, run secrets/shop.sql from Kabar's server folder.", 'kabar-emails'),
-            __('Without that file, create the user kabar with a new password, and run this.', 'kabar-emails'),
+            __('Without that file, run this. Replace NEW_PASSWORD with a password in single quotes.', 'kabar-emails'),
         ], [
-            "grant select, insert, update, delete on $database.kabar_outbox to 'kabar'@'%';",
+            "create user kabar@'%' identified by NEW_PASSWORD, kabar@localhost identified by NEW_PASSWORD;",
+            "grant select, insert, update, delete on $database.kabar_outbox to kabar@'%', kabar@localhost;",
         ]);
         $this->step([
             __("Without that file, also add this to Kabar's order-service.env.", 'kabar-emails'),

@@ -34,7 +34,8 @@ record HostSetup(ServerFolder folder, HostNetworks host) {
       values.putAll(Map.of("url", url, "port", shop.port(), "shopPassword", shopPassword));
       values.putAll(Map.of("database", shop.quote(shop.name()), "schema", shop.schema()));
       values.put("argument", quoted(shop.name()));
-      conditions += shop.postgres() && !subnet.isEmpty() ? "hba|" : "";
+      boolean seesSubnet = !subnet.isEmpty() && !shop.host().equals("localhost");
+      conditions += shop.postgres() && seesSubnet ? "hba|" : "";
       conditions += shop.postgres() ? "table|postgres" : "table|mysql";
       folder.write(SQL, render("shop.sql", conditions, values), PRIVATE);
     }

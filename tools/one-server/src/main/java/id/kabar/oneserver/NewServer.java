@@ -3,6 +3,7 @@ package id.kabar.oneserver;
 import static id.kabar.oneserver.ServerFolder.PRIVATE;
 import static id.kabar.oneserver.ServerFolder.READABLE;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.joining;
 
 import id.kabar.operatorcli.keys.ApiKey;
 import id.kabar.serviceclient.ServerFailed;
@@ -52,7 +53,7 @@ public final class NewServer {
   }
 
   String write(Map<Question, String> answers, HostNetworks host) {
-    String profiles = needsLink(settings(answers)) ? HostLink.PROFILE : "";
+    Map<String, String> link = link(settings(answers));
     String subnet =
         needsSubnet(answers) ? host.choose(answers.getOrDefault(Question.SUBNET, "")) : "";
     ApiKey shop = key("shop", ApiKey.SHOP_SCOPES);
@@ -60,9 +61,11 @@ public final class NewServer {
     claim();
     try {
       folder.createFolders();
-      writeSettings(".env", variables(profiles, subnet));
+      writeSettings(".env", variables(link, subnet));
       writeSettings("order-service.env", orderSettings(answers, shop, notifications));
       writeSettings("notification-service.env", notificationSettings(answers));
+      referToPort(link, Route.DATABASE, "ORDERS_SHOP_OUTBOX_URL=\"?jdbc:\\w+://localhost:");
+      referToPort(link, Route.MAIL, "SPRING_MAIL_PORT=");
       // The container's user must be able to read the file; its folder keeps other users out.
       folder.write("secrets/orders-key", notifications.secret() + "\n", READABLE);
       folder.write("Caddyfile", caddyfile(), READABLE);
@@ -75,12 +78,34 @@ public final class NewServer {
     return shop.secret();
   }
 
-  private static boolean needsLink(Map<String, String> settings) {
+  /** The host link's variables of .env; none if no setting names localhost. */
+  private static Map<String, String> link(Map<String, String> settings) {
+    Map<String, String> variables = new LinkedHashMap<>();
     for (Route route : Route.values()) {
       Optional<String> conflict = route.conflict(settings);
       Question.require(conflict.isEmpty(), conflict.orElse(""));
+      String ports = route.ports(settings).stream().map(Object::toString).collect(joining(","));
+      if (!ports.isEmpty()) {
+        variables.put(ServerFolder.PROFILES, HostLink.PROFILE);
+        variables.put(route.portVariables().getFirst(), ports);
+      }
     }
-    return Stream.of(Route.values()).anyMatch(route -> !route.ports(settings).isEmpty());
+    return variables;
+  }
+
+  /**
+   * Replaces a linked port with its variable, so that only .env states it.
+   *
+   * @param prefix a regular expression for the setting's line up to the port
+   */
+  private void referToPort(Map<String, String> link, Route route, String prefix) {
+    String variable = route.portVariables().getFirst();
+    if (link.containsKey(variable)) {
+      String file = route.service() + ".env";
+      String reference = "$1\\${" + variable + "}";
+      String text = folder.read(file).replaceFirst("(?m)^(" + prefix + ")\\d+", reference);
+      folder.write(file, text, PRIVATE);
+    }
   }
 
   /** The rules of a server that is reached at Docker's address must name the containers. */
@@ -145,10 +170,9 @@ public final class NewServer {
     return ApiKey.generate(name, List.of(scopes.split(",", -1)), random);
   }
 
-  private Map<String, String> variables(String profiles, String subnet) {
-    Map<String, String> variables = new LinkedHashMap<>();
+  private Map<String, String> variables(Map<String, String> link, String subnet) {
+    Map<String, String> variables = new LinkedHashMap<>(link);
     variables.put("COMPOSE_PROJECT_NAME", ServerFolder.newProject(folder.path()));
-    variables.put(ServerFolder.PROFILES, profiles);
     variables.put(ServerFolder.SUBNET, subnet);
     variables.put("ORDER_SERVICE_PORT", Integer.toString(addresses.orders()));
     variables.put("NOTIFICATION_SERVICE_PORT", Integer.toString(addresses.operators()));

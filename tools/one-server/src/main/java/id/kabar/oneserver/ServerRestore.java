@@ -4,6 +4,7 @@ import id.kabar.oneserver.Backups.Occasion;
 import id.kabar.operatorcli.deployment.OperatorApi;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.output.Times;
+import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,8 +78,8 @@ public final class ServerRestore {
     String lost =
         "HTTP reports and pauses since the backup are lost. So is a waiting resend of an email that had been sent or discarded. Kabar recovers only what the shop's table has kept.";
     return isNew()
-        ? "This sets up and starts Kabar %s in %s from %s. If the old server still runs, first stop its services, and restore a backup made after that. %s"
-            .formatted(release.version(), folder, source, lost)
+        ? "This sets up and starts Kabar %s in %s from %s. If the old server still runs, first stop its three services, back it up, and run `%s` there. Then restore that backup instead. %s"
+            .formatted(release.version(), folder, source, removeOriginal(), lost)
         : "%sThis replaces both databases of %s with %s, and starts Kabar %s. %s"
             .formatted(otherDeployment(), folder, source, release.version(), lost);
   }
@@ -88,14 +89,22 @@ public final class ServerRestore {
    * shop's table. A folder that an earlier attempt has unpacked is such a copy too.
    */
   public void rejectRunningOriginal() {
-    Map<String, String> saved = EnvFile.parse(backup.env());
-    String original = saved.getOrDefault("COMPOSE_PROJECT_NAME", "");
+    String original = originalProject();
     boolean isCopy = isNew() || (!folder.project().equals(original) && otherDeployment().isEmpty());
     if (isCopy && compose.isRunning(original)) {
       throw new IllegalArgumentException(
-          "The server of this backup, the Compose project %s, runs on this machine. A copy would take rows from the shop's live table and email your customers, so nothing was changed. To test the backup, run `./kabar restore --check FILE`. To move the server, first run `docker compose down` in its folder."
-              .formatted(original));
+          "The server of this backup, the Compose project %s, runs on this machine. A copy would take rows from the shop's live table and email your customers, so nothing was changed. To test the backup, run `./kabar restore --check FILE`. To move the server, first run `%s`."
+              .formatted(original, removeOriginal()));
     }
+  }
+
+  private String originalProject() {
+    return EnvFile.parse(backup.env()).getOrDefault("COMPOSE_PROJECT_NAME", "");
+  }
+
+  /** The command names the project, because its folder may be gone. */
+  private String removeOriginal() {
+    return "docker compose -p %s down".formatted(Programs.quoted(originalProject()));
   }
 
   /** A warning, or nothing. A server that was set up from a backup has kept only the password. */

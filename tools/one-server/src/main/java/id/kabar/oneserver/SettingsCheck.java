@@ -4,7 +4,6 @@ import static id.kabar.oneserver.EnvFile.line;
 
 import id.kabar.operatorcli.keys.ApiKey;
 import id.kabar.serviceclient.ServerFailed;
-import id.kabar.support.link.HostLink;
 import id.kabar.support.link.Route;
 import id.kabar.support.tls.RequiredTls;
 import java.util.ArrayList;
@@ -35,7 +34,6 @@ final class SettingsCheck {
   private final ServiceSettings orders;
   private final ServiceSettings notifications;
   private final ServiceSettings relay;
-  private final ServiceSettings link;
   private final boolean hadOldDefaults;
   private final boolean hadOldAccess;
   private final boolean hadOptionalAudience;
@@ -52,7 +50,6 @@ final class SettingsCheck {
     this.orders = ServiceSettings.of("order-service", configuration);
     this.notifications = ServiceSettings.of("notification-service", configuration);
     this.relay = ServiceSettings.of("outbox-relay", configuration);
-    this.link = ServiceSettings.of(HostLink.PROFILE, configuration);
     this.hadOldDefaults = Release.isNewer(SAFE_DEFAULTS, version);
     this.hadOldAccess = Release.isNewer(SAFE_ACCESS, version);
     this.hadOptionalAudience = Release.isNewer(REQUIRED_AUDIENCE, version);
@@ -82,11 +79,9 @@ final class SettingsCheck {
       checkOwnKey();
     }
     Optional<String> advice =
-        Stream.of(
-                uncheckedImports().filter(_ -> hadOptionalAudience),
-                howToKeepIdempotencyKeys().filter(_ -> hadOldDefaults),
-                howToReachLocalhost().filter(_ -> !folder.hasHostLink()))
-            .flatMap(Optional::stream)
+        Stream.concat(
+                uncheckedImports().filter(_ -> hadOptionalAudience).stream(),
+                howToKeepIdempotencyKeys().filter(_ -> hadOldDefaults).stream())
             .reduce((first, second) -> first + "\n\n" + second);
     if (changes.isEmpty()) {
       return advice;
@@ -173,23 +168,16 @@ final class SettingsCheck {
     }
   }
 
-  /** The Compose files of an older release have no forwarder to compare with. */
   private void checkLink(Route route, ServiceSettings settings) {
-    route.conflict(settings.asMap()).ifPresent(changes::add);
+    Optional<String> conflict = route.conflict(settings.asMap());
     List<Integer> ports = route.ports(settings.asMap());
-    if (!link.environment().isMissingNode() && !route.ports(link.asMap()).containsAll(ports)) {
+    if (conflict.isPresent()) {
+      changes.add(conflict.get());
+    } else if (!route.forwarded(folder.variables()).containsAll(ports)) {
       changes.add(
-          "%1$s needs the ports %2$s of localhost, but host-link reads only the env files. Move the URL, host and port from compose.override.yaml to %1$s.env."
-              .formatted(route.service(), ports));
+          "%s needs the ports %s of localhost, but host-link does not forward all of them. Set %s in .env, with commas between several ports."
+              .formatted(route.service(), ports, String.join(" or ", route.portVariables())));
     }
-  }
-
-  /** Only advice, because the owner may run a proxy in the service's own network namespace. */
-  private Optional<String> howToReachLocalhost() {
-    return Route.DATABASE.ports(orders.asMap()).isEmpty()
-            && Route.MAIL.ports(notifications.asMap()).isEmpty()
-        ? Optional.empty()
-        : Optional.of("The settings name localhost, but " + HostLink.SWITCH_ON + ".");
   }
 
   /** Another {@code sslMode}, or {@code useSSL}, decides as it did before. */

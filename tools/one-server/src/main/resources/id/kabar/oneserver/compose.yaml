@@ -125,8 +125,10 @@ services:
     image: ${COMPOSE_PROJECT_NAME}/host-link:${KABAR_VERSION}
     build: {<<: *build, target: host-link}
     pull_policy: never
-    env_file: [order-service.env, notification-service.env] # for the ports, which it takes from the services' own settings
-    environment: {JAVA_TOOL_OPTIONS: "", JDK_JAVA_OPTIONS: ""} # those in the files are for the services
+    environment: # only ports: it must get no secret, and must not restart when another setting changes
+      KABAR_DATABASE_PORT: ${KABAR_DATABASE_PORT:-}
+      KABAR_SMTP_PORT: ${KABAR_SMTP_PORT:-}
+      KABAR_IMAP_PORT: ${KABAR_IMAP_PORT:-}
     network_mode: host
     volumes: ["database-link:/link/database", "mail-link:/link/mail"]
     mem_limit: 96m

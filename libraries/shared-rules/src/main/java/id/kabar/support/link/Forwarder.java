@@ -14,7 +14,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Phaser;
+import java.util.concurrent.Semaphore;
 
 /**
  * The host's end of the link. It listens only on a Unix socket, and dials one port of localhost,
@@ -22,8 +22,14 @@ import java.util.concurrent.Phaser;
  */
 public final class Forwarder implements Closeable {
 
+  /** Each connection has 64 KiB of buffers, so this keeps the forwarder within its heap. */
+  private static final int MAX_CONNECTIONS = 64;
+
+  /** Shorter than the clients' timeouts, so that they learn the cause. */
+  private static final int DIAL_MILLIS = 3_000;
+
   private final int port;
-  private final Phaser connections = new Phaser(1);
+  private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
   private final ServerSocketChannel listener;
 
   /** Replaces the socket that a killed forwarder has left. */
@@ -39,7 +45,7 @@ public final class Forwarder implements Closeable {
   /** The container host-link. */
   static void main() throws IOException, InterruptedException {
     for (Route route : Route.values()) {
-      for (int port : route.ports(System.getenv())) {
+      for (int port : route.forwarded(System.getenv())) {
         var forwarder = new Forwarder(route.socket(port), port);
         if (route == Route.MAIL) { // cutting off an email's last reply makes its outcome unknown
           Runtime.getRuntime().addShutdownHook(new Thread(forwarder::close));
@@ -58,16 +64,23 @@ public final class Forwarder implements Closeable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    connections.arriveAndAwaitAdvance();
+    permits.acquireUninterruptibly(MAX_CONNECTIONS);
+    permits.release(MAX_CONNECTIONS);
   }
 
   private void forward(SocketChannel client) throws IOException {
-    connections.register();
+    if (!permits.tryAcquire()) {
+      client.write(
+          UTF_8.encode(
+              "the host link already carries %s connections to port %s, which is its limit"
+                  .formatted(MAX_CONNECTIONS, port)));
+      return;
+    }
     try (SocketChannel server = dialOrExplain(client)) {
       client.write(ByteBuffer.wrap(new byte[] {Relay.CONNECTED}));
       Relay.join(client, server);
     } finally {
-      connections.arriveAndDeregister();
+      permits.release();
     }
   }
 
@@ -78,13 +91,24 @@ public final class Forwarder implements Closeable {
       try {
         return dial("::1");
       } catch (IOException | IllegalArgumentException withIpv6) { // a host may have no IPv6
-        client.write(UTF_8.encode(String.valueOf(failure.getMessage())));
+        client.write(
+            UTF_8.encode(
+                "%s at port %s of the host's localhost; check that the server runs and listens there"
+                    .formatted(failure.getMessage(), port)));
         throw failure;
       }
     }
   }
 
   private SocketChannel dial(String address) throws IOException {
-    return SocketChannel.open(new InetSocketAddress(InetAddress.ofLiteral(address), port));
+    var target = new InetSocketAddress(InetAddress.ofLiteral(address), port);
+    SocketChannel server = SocketChannel.open();
+    try {
+      server.socket().connect(target, DIAL_MILLIS);
+      return server;
+    } catch (IOException | IllegalArgumentException e) {
+      server.close();
+      throw e;
+    }
   }
 }

@@ -2,7 +2,6 @@ package id.kabar.support.link;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -25,8 +24,8 @@ public final class HostLink {
   public static final String PROFILE = "host-link";
 
   /** For a server folder whose settings name localhost. */
-  public static final String SWITCH_ON =
-      "the host link is off, so localhost is the container itself; add COMPOSE_PROFILES=host-link to .env, and run `docker compose up -d --wait`";
+  private static final String SWITCH_ON =
+      "the host link is off, so localhost is the container itself; set COMPOSE_PROFILES=host-link and the port in .env: docs/guides/one-server.md#reach-a-mail-server-or-database-on-this-machine";
 
   /** A driver sees only a closed connection, so the cause is kept here, by port. */
   private static final Map<Integer, String> FAILURES = new ConcurrentHashMap<>();
@@ -66,8 +65,13 @@ public final class HostLink {
     return Optional.ofNullable(FAILURES.get(port));
   }
 
+  /** The same for the ports of localhost in a JDBC or IMAP URL. */
+  public static Optional<String> failureOf(String url) {
+    return Route.portsIn(url).stream().flatMap(port -> failure(port).stream()).findFirst();
+  }
+
   /** Relays the connections to a port of 127.0.0.1 to a {@link Forwarder}. */
-  public static Closeable listen(int port, Path socket) throws IOException {
+  public static void listen(int port, Path socket) throws IOException {
     var listener = ServerSocketChannel.open(StandardProtocolFamily.INET);
     Relay.serve(
         listener.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port)),
@@ -80,16 +84,12 @@ public final class HostLink {
             }
           }
         });
-    return () -> {
-      listener.close();
-      FAILURES.remove(port);
-    };
   }
 
   /** Returns the cause of a failure. */
   private static Optional<String> connect(SocketChannel server, Path socket, int port) {
     String forwarder =
-        "the container host-link does not run, or does not forward port %s; see `docker compose logs host-link`"
+        "the container host-link does not run, or does not forward port %s; check the link's ports in .env, and see `docker compose logs host-link`"
             .formatted(port);
     try {
       server.connect(UnixDomainSocketAddress.of(socket));
@@ -99,10 +99,7 @@ public final class HostLink {
         return Optional.empty();
       }
       return Optional.of(
-          first < 0
-              ? forwarder
-              : "%c%s at port %s of the host's localhost; check that the server runs and listens there"
-                  .formatted(first, new String(response.readAllBytes(), UTF_8), port));
+          first < 0 ? forwarder : (char) first + new String(response.readAllBytes(), UTF_8));
     } catch (IOException unreachable) {
       return Optional.of(forwarder);
     }

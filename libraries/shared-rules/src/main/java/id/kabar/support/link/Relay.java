@@ -22,7 +22,7 @@ final class Relay {
   private Relay() {}
 
   /** Handles and then closes each connection in its own thread, until the listener is closed. */
-  static ServerSocketChannel serve(ServerSocketChannel listener, Handler handler) {
+  static void serve(ServerSocketChannel listener, Handler handler) {
     Thread.startVirtualThread(
         () -> {
           while (listener.isOpen()) {
@@ -37,7 +37,6 @@ final class Relay {
             }
           }
         });
-    return listener;
   }
 
   private static void handle(SocketChannel client, Handler handler) {

@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The ports of localhost that one service may reach. Both ends of the link derive them from that
- * service's variables, so no other setting repeats them.
+ * The ports of localhost that one service may reach. The forwarder takes them from variables of
+ * .env, to which the service's settings refer, so that it gets none of the service's secrets.
  */
 public enum Route {
-  DATABASE("order-service", "8080|9080"),
-  MAIL("notification-service", "9082|9083");
+  DATABASE("order-service", "8080|9080", "KABAR_DATABASE_PORT"),
+  MAIL("notification-service", "9082|9083", "KABAR_SMTP_PORT KABAR_IMAP_PORT");
 
   private static final Pattern LOCAL =
       Pattern.compile("(?i)(?:localhost|127\\.0\\.0\\.1)(?::(\\d+))?");
@@ -26,23 +26,47 @@ public enum Route {
 
   private final String service;
   private final String ownPorts;
+  private final String portVariables;
 
-  Route(String service, String ownPorts) {
+  Route(String service, String ownPorts, String portVariables) {
     this.service = service;
     this.ownPorts = ownPorts;
+    this.portVariables = portVariables;
   }
 
   public String service() {
     return service;
   }
 
-  /** Omits an invalid port, which the service reports. */
+  /** Their names in .env. Each holds a port, or several with commas. */
+  public List<String> portVariables() {
+    return List.of(portVariables.split(" "));
+  }
+
+  /** The ports that the variables of .env open. */
+  public List<Integer> forwarded(Map<String, String> variables) {
+    return valid(
+        portVariables().stream()
+            .flatMap(name -> Stream.of(get(variables, name).split(",")))
+            .map(String::strip));
+  }
+
+  /** The ports that the service's settings need. */
   public List<Integer> ports(Map<String, String> variables) {
-    Stream<String> ports =
+    return valid(
         switch (this) {
           case DATABASE -> inUrl(get(variables, "ORDERS_SHOP_OUTBOX_URL"));
           case MAIL -> Stream.concat(ofSmtp(variables), inUrl(get(variables, "EMAIL_BOUNCES_URL")));
-        };
+        });
+  }
+
+  /** The ports of localhost in a JDBC or IMAP URL. */
+  static List<Integer> portsIn(String url) {
+    return valid(inUrl(url));
+  }
+
+  /** Omits an invalid port, which the service reports. */
+  private static List<Integer> valid(Stream<String> ports) {
     return ports
         .filter(port -> port.matches("\\d{1,5}"))
         .map(Integer::valueOf)

@@ -2,7 +2,6 @@ package id.kabar.orders.shopoutbox.connection;
 
 import id.kabar.orders.shopoutbox.connection.GreetingSockets.Greeting;
 import id.kabar.support.link.HostLink;
-import id.kabar.support.link.Route;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -85,10 +84,7 @@ final class HandshakeLimit {
   }
 
   private static Optional<Fault> linkFault(ShopOutboxSettings settings) {
-    return Route.DATABASE.ports(Map.of("orders.shop-outbox.url", settings.url())).stream()
-        .flatMap(port -> HostLink.failure(port).stream())
-        .findFirst()
-        .map(cause -> new Fault(Fault.Kind.UNAVAILABLE, cause));
+    return HostLink.failureOf(settings.url()).map(why -> new Fault(Fault.Kind.UNAVAILABLE, why));
   }
 
   private synchronized void rejectIfPaused() {

@@ -34,7 +34,7 @@ final class DockerInstallation {
               Programs.run(Path.of("/"), List.of("sh", "-c", info), Duration.ofSeconds(30))
                   .output())) {
         Terminal.error(
-            "warning: this Docker may give a container no access to this machine's localhost, as with rootless Docker before 29.5, userns-remap and Docker Desktop. Let the database or mail server listen on another address of this machine, and name that address in the settings: docs/guides/one-server.md#without-the-host-link");
+            "warning: this Docker may give a container no access to this machine's localhost, as with rootless Docker before 29.5, userns-remap and Docker Desktop. In that case, run `docker compose down`, and then empty COMPOSE_PROFILES in .env. Let the database or mail server listen on another address of this machine, and name that address in the settings: docs/guides/one-server.md#without-the-host-link");
       }
     } catch (ServerFailed e) {
       Terminal.error("warning: cannot check Docker: %s", e.getMessage());

@@ -4,14 +4,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.provider.smtp.SmtpLogin;
 import id.kabar.support.link.HostLink;
-import id.kabar.support.link.Route;
 import id.kabar.support.tls.RequiredTls;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Store;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -84,9 +82,7 @@ final class ImapServer {
 
   /** Why the host link has not reached this server. */
   Optional<String> linkFailure() {
-    return Route.MAIL.ports(Map.of("email.bounces.url", url.group())).stream()
-        .findFirst()
-        .flatMap(HostLink::failure);
+    return HostLink.failureOf(url.group());
   }
 
   String folder() {
