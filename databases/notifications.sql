@@ -1,10 +1,14 @@
 -- Creates the role and the database of notification-service.
--- Run it once, as the server's administrator (CREATEROLE and CREATEDB suffice):
+-- A role that exists, as after a dropped database, keeps its password.
+-- Run it as the server's administrator (CREATEROLE and CREATEDB suffice):
 -- NOTIFICATION_SERVICE_PASSWORD=… psql -f notifications.sql
 \set ON_ERROR_STOP on
 \getenv notification_service_password NOTIFICATION_SERVICE_PASSWORD
 
-create role notification_service login password :'notification_service_password';
+select to_regrole('notification_service') is null as missing \gset
+\if :missing
+  create role notification_service login password :'notification_service_password';
+\endif
 
 -- Assigning a database to a role requires membership in that role.
 grant notification_service to current_user;

@@ -1,12 +1,19 @@
 -- Creates the orders database and the roles of order-service and outbox-relay. Migrations grant the relay's table privileges.
--- Run it once, as the server's administrator (CREATEROLE and CREATEDB suffice):
+-- A role that exists, as after a dropped database, keeps its password.
+-- Run it as the server's administrator (CREATEROLE and CREATEDB suffice):
 -- ORDER_SERVICE_PASSWORD=… OUTBOX_RELAY_PASSWORD=… psql -f orders.sql
 \set ON_ERROR_STOP on
 \getenv order_service_password ORDER_SERVICE_PASSWORD
 \getenv outbox_relay_password OUTBOX_RELAY_PASSWORD
 
-create role order_service login password :'order_service_password';
-create role outbox_relay login password :'outbox_relay_password';
+select to_regrole('order_service') is null as missing \gset
+\if :missing
+  create role order_service login password :'order_service_password';
+\endif
+select to_regrole('outbox_relay') is null as missing \gset
+\if :missing
+  create role outbox_relay login password :'outbox_relay_password';
+\endif
 
 -- Assigning a database to a role requires membership in that role.
 grant order_service to current_user;

@@ -4,19 +4,27 @@
 set -euo pipefail
 
 declaration=true
-case "${1:-}" in
-  --declare) declaration=declare_ledger_restore; shift ;;
-  --moved) declaration=declare_move; shift ;;
-  --shop-restored) declaration=declare_shop_restore; shift ;;
-esac
-if [ $# -ne 2 ]; then
-  echo 'Usage: restore.sh [--declare | --moved | --shop-restored] DATABASE_URL DUMP' >&2
+pause=false
+usage() {
+  echo 'Usage: restore.sh [--pause] [--declare | --moved | --shop-restored] DATABASE_URL DUMP' >&2
+  echo '--pause, for the notifications database: pause sending until "kabar reconcile --finish-restore".' >&2
   echo '--declare, for the notifications database: treat every unsent email as possibly sent.' >&2
   echo '--moved, for the notifications database: the dump is complete, and Kafka is new.' >&2
   echo "--shop-restored, for the orders database: the shop's outbox has gone back too." >&2
   echo 'Example: restore.sh postgresql://order_service@localhost:5432/orders orders.dump' >&2
   exit 2
-fi
+}
+while [[ ${1:-} == --* ]]; do
+  case "$1 $declaration" in
+    '--pause '*) pause=true ;;
+    '--declare true') declaration=declare_ledger_restore ;;
+    '--moved true') declaration=declare_move ;;
+    '--shop-restored true') declaration=declare_shop_restore ;;
+    *) usage ;;
+  esac
+  shift
+done
+[ $# -eq 2 ] || usage
 database=$1
 dump=$2
 
@@ -160,6 +168,40 @@ end $$;
 SQL
 }
 
+# So that an operator's pause outlasts the table that holds it.
+note_pause() {
+  cat <<'SQL'
+do $$
+begin
+  if to_regclass('public.provider') is not null then
+    perform set_config('kabar.paused_by', manual_by, true), set_config('kabar.pause_reason', manual_reason, true)
+    from public.provider where manual = 'PAUSED';
+  end if;
+end $$;
+SQL
+}
+
+# A pause in the dump stays. The command recognizes the restore's own pause by the beginning of its operator.
+pause_sending() {
+  cat <<'SQL'
+do $$
+begin
+  if to_regclass('public.provider') is null then
+    raise exception '--pause is for the notifications database';
+  end if;
+  with audit as (
+    insert into public.provider_audit (operator, manual, reason)
+    select coalesce(nullif(current_setting('kabar.paused_by', true), ''), 'the restore of notifications'), 'PAUSED',
+           coalesce(nullif(current_setting('kabar.pause_reason', true), ''), 'finish it with `kabar reconcile --finish-restore`')
+    from public.provider where manual <> 'PAUSED'
+    returning *)
+  update public.provider
+  set (manual, manual_since, manual_by, manual_reason) = (audit.manual, audit.at, audit.operator, audit.reason)
+  from audit;
+end $$;
+SQL
+}
+
 report_dropped_tables() {
   cat <<'SQL'
 do $$
@@ -175,16 +217,29 @@ end $$;
 SQL
 }
 
-trap 'echo "The restore failed. An error about the role of another service means that the dump is of its database." >&2' ERR
+# Takes the exit code of psql, which is 2 if it has no connection.
+explain_failure() {
+  if [ "$1" != 2 ]; then
+    echo 'The restore failed. An error about the role of another service means that the dump is of its database.'
+    return
+  fi
+  local script=orders.sql
+  [[ $(pg_restore --list "$dump" 2>&1) != *' processed_event '* ]] || script=notifications.sql
+  echo "The restore failed without a connection. If the database or its role does not exist, create it with databases/$script, and repeat this."
+}
+
+trap 'explain_failure "${PIPESTATUS[1]:-}" >&2' ERR
 
 # If a step fails, psql receives no commit.
 {
   echo 'begin; set statement_timeout = 0; set client_min_messages = warning;'
+  if "$pause"; then note_pause; fi
   drop_objects
   load_dump
   check_dump
   audit_restore
   "$declaration"
+  if "$pause"; then pause_sending; fi
   report_dropped_tables
   echo 'commit;'
 } | psql --no-psqlrc --quiet --set=ON_ERROR_STOP=on --output=/dev/null --dbname="$database"

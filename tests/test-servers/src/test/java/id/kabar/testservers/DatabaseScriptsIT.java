@@ -49,8 +49,11 @@ class DatabaseScriptsIT {
       template.execute("alter schema public owner to " + schemaOwner);
       template.disconnect();
 
-      run(server, "postgres", "orders.sql");
-      run(server, "postgres", "notifications.sql");
+      for (String name : List.of("orders", "notifications")) {
+        run(server, "postgres", name + ".sql");
+        superuser.execute("drop database %s with (force)".formatted(name)); // its roles stay
+        run(server, "postgres", name + ".sql");
+      }
 
       Database orders = new Database(server.jdbcUrl("orders"), "order_service", PASSWORD);
       orders.execute("create table mine (id int)");

@@ -89,6 +89,51 @@ class RestoreScriptIT {
     assertThat(orders.texts("table ledger_checkpoint")).containsExactly(server);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "AUTOMATIC, AUTOMATIC, the restore of notifications",
+    "FORCED, FORCED, the restore of notifications",
+    "PAUSED, AUTOMATIC, before the backup",
+    "AUTOMATIC, PAUSED, after the backup"
+  })
+  void pausesInTheSameTransactionAndKeepsAnExistingPause(String saved, String current, String by) {
+    assertRejected(restore(orders, dump, "--pause"), "--pause is for the notifications database");
+
+    orders.execute(
+        """
+        create table ledger_checkpoint as select 'verified' as server;
+        create table provider_audit (at timestamptz default now(), operator text, manual text, reason text);
+        create table provider as
+        select '%s' as manual, now() as manual_since, 'before the backup' as manual_by, 'test' as manual_reason;
+        """
+            .formatted(saved));
+    Path backup = dump(orders);
+    orders.execute(
+        "update provider set manual = '%s', manual_by = 'after the backup'".formatted(current));
+    Programs.Result restore = restore(orders, backup, "--declare", "--pause");
+
+    assertThat(restore.code()).as(restore.text()).isZero();
+    assertThat(
+            orders.texts(
+                "select concat_ws(' ', server, manual, manual_by) from ledger_checkpoint, provider"))
+        .containsExactly("restored PAUSED " + by);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--declare, --moved", "--pause, --paused"})
+  void rejectsTwoDeclarationsAndAnUnknownOption(String first, String second) {
+    assertRejected(restore(orders, dump, first, second), "Usage");
+  }
+
+  @Test
+  void namesTheScriptThatCreatesAMissingDatabase() {
+    var dropped = new Database(orders.jdbcUrl() + "_dropped", orders.user(), orders.password());
+    assertRejected(restore(dropped, dump), "databases/orders.sql");
+
+    orders.execute("create table processed_event ()");
+    assertRejected(restore(dropped, dump(orders)), "databases/notifications.sql");
+  }
+
   @Test
   void auditsARestoreOfOrdersAndOfTheShop() {
     orders.execute(

@@ -20,6 +20,7 @@ public final class DatabaseDiagnostic implements Diagnostic {
 
   private static final int OLDEST_VERSION = 15;
   private static final int NEWEST_VERSION = 19;
+  private static final String UNKNOWN_DATABASE = "3D000";
 
   /** Any role can count the rows of pg_stat_replication; only their details are hidden. */
   private static final String SERVER =
@@ -82,7 +83,9 @@ public final class DatabaseDiagnostic implements Diagnostic {
           Finding.error(
               "PostgreSQL is unavailable: "
                   + NestedExceptionUtils.getMostSpecificCause(e).getMessage(),
-              "Check the server, and spring.datasource.url, .username and .password."));
+              UNKNOWN_DATABASE.equals(e.getSQLState())
+                  ? "If the database was dropped, stop its services, create it with databases/orders.sql or databases/notifications.sql, and restore it; see docs/operations/backup-and-failover.md#if-a-restore-fails. Otherwise check spring.datasource.url."
+                  : "Check the server, and spring.datasource.url, .username and .password."));
     }
   }
 
