@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param keepsChanges whether it has all of support's corrections and erasures
  * @param recovered the reports, corrections and erasures that the responding instance has recovered
  * @param failingTasks that instance's periodic tasks that keep failing; only for alerts
+ * @param unread null if it is unknown which rows order-service has read
+ * @param acceptedAt when an operator accepted the period of the latest restore
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ShopOutbox(
@@ -35,7 +37,13 @@ public record ShopOutbox(
     @Nullable Boolean keepsChanges,
     @Nullable Map<String, Long> recovered,
     @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) @Schema(hidden = true)
-        @Nullable List<String> failingTasks) {
+        @Nullable List<String> failingTasks,
+    @Nullable Unread unread,
+    @Nullable Instant acceptedAt) {
+
+  /** The range of the ids of the waiting rows that order-service has not read; null if none. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Unread(@Nullable Long firstId, @Nullable Long lastId) {}
 
   /** A restore may have lost reports of this period that Kabar can neither recover nor name. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -55,6 +63,7 @@ public record ShopOutbox(
 
   public static ShopOutbox unreadable(String problem) {
     return new ShopOutbox(
-        true, problem, 0, null, false, 0, null, List.of(), null, false, false, null, null);
+        true, problem, 0, null, false, 0, null, List.of(), null, false, false, null, null, null,
+        null);
   }
 }

@@ -47,6 +47,7 @@ public class ShopOutbox implements FailedRows {
    *
    * @param late whether a row is overdue, or has outlasted the maximum wait
    * @param problem why the table cannot be read, and the fix; the counts are then 0
+   * @param unread null if the table cannot be read
    */
   public record Backlog(
       long waiting,
@@ -54,16 +55,20 @@ public class ShopOutbox implements FailedRows {
       boolean late,
       long failed,
       @Nullable Duration oldestFailed,
-      @Nullable String problem) {
+      @Nullable String problem,
+      @Nullable Unread unread) {
 
     public static Backlog unreadable(Unavailable cause) {
-      return new Backlog(0, null, false, 0, null, cause.getMessage());
+      return new Backlog(0, null, false, 0, null, cause.getMessage(), null);
     }
 
     public Backlog asLate() {
-      return new Backlog(waiting, oldestWaiting, true, failed, oldestFailed, problem);
+      return new Backlog(waiting, oldestWaiting, true, failed, oldestFailed, problem, unread);
     }
   }
+
+  /** The range of the ids of the waiting rows that the reader has not tried yet; null if none. */
+  public record Unread(@Nullable Long firstId, @Nullable Long lastId) {}
 
   /**
    * A row without its payload.
@@ -128,7 +133,11 @@ public class ShopOutbox implements FailedRows {
   }
 
   private record Total(
-      long rows, @Nullable Duration oldest, Duration overdue, Duration longestWait) {}
+      long rows,
+      @Nullable Duration oldest,
+      Duration overdue,
+      Duration longestWait,
+      Unread unread) {}
 
   /** Covers a burst of rows, and the delay of a row's last attempt. */
   private static final Duration GRACE = Duration.ofMinutes(1);
@@ -164,7 +173,7 @@ public class ShopOutbox implements FailedRows {
   /** Empty if no shop's outbox is configured. */
   public Backlog backlog() {
     if (!isEnabled()) {
-      return new Backlog(0, null, false, 0, null, null);
+      return new Backlog(0, null, false, 0, null, null, new Unread(null, null));
     }
     try {
       return inTransaction(
@@ -178,7 +187,8 @@ public class ShopOutbox implements FailedRows {
                 isLate(waiting),
                 failed.rows(),
                 failed.oldest(),
-                null);
+                null,
+                waiting.unread());
           });
     } catch (Unavailable e) {
       return Backlog.unreadable(e);
@@ -202,7 +212,10 @@ public class ShopOutbox implements FailedRows {
                   rows,
                   rows == 0 ? null : Duration.ofMillis(Math.max(0, now - row.getLong("oldest_ms"))),
                   Duration.ofMillis(now - row.getLong("first_due_ms")),
-                  Duration.ofMillis(row.getLong("longest_wait_ms")));
+                  Duration.ofMillis(row.getLong("longest_wait_ms")),
+                  new Unread(
+                      row.getObject("first_unread", Long.class),
+                      row.getObject("last_unread", Long.class)));
             })
         .single();
   }

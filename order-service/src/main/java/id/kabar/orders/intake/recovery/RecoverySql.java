@@ -90,6 +90,10 @@ final class RecoverySql {
 
   static final String RESTORED_AT = "select max(at) from outbox_audit where action = 'restore'";
 
+  static final String ACCEPTED_AT =
+      "select max(at) from outbox_audit where action = 'accept-restore' and at > (%s)"
+          .formatted(RESTORED_AT);
+
   static final String IS_COMPARED = "select uncompared_restore() is null";
 
   /** A backup from before the right to insert may be older than changes that have no row. */

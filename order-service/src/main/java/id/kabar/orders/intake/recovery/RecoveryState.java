@@ -138,10 +138,16 @@ public class RecoveryState {
 
   /** The latest restore by restore.sh. A failover leaves no record. */
   public Optional<Instant> restoredAt() {
-    return jdbc.sql(RecoverySql.RESTORED_AT)
-        .query(OffsetDateTime.class)
-        .optional()
-        .map(OffsetDateTime::toInstant);
+    return time(RecoverySql.RESTORED_AT);
+  }
+
+  /** When an operator accepted the period that the latest restore had left unchecked. */
+  public Optional<Instant> acceptedAt() {
+    return time(RecoverySql.ACCEPTED_AT);
+  }
+
+  private Optional<Instant> time(String query) {
+    return jdbc.sql(query).query(OffsetDateTime.class).optional().map(OffsetDateTime::toInstant);
   }
 
   public boolean hasTable() {

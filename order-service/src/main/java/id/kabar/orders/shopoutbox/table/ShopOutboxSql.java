@@ -220,7 +220,8 @@ public final class ShopOutboxSql {
           + """
       count(*) as total, EPOCH_MS[min(created_at)] as oldest_ms,
              min(case when due_ms = 0 then EPOCH_MS[created_at] else due_ms end) as first_due_ms,
-             max(case when waited_ms > 0 then waited_ms else EPOCH_MS[NOW] - EPOCH_MS[created_at] end) as longest_wait_ms
+             max(case when waited_ms > 0 then waited_ms else EPOCH_MS[NOW] - EPOCH_MS[created_at] end) as longest_wait_ms,
+             min(case when due_ms <= 0 then id end) as first_unread, max(case when due_ms <= 0 then id end) as last_unread
       from kabar_outbox
       where status = :status
       """;

@@ -35,7 +35,11 @@ record BacklogView(
     @Schema(
             description =
                 "The periodic tasks of this instance that keep failing; also without a table")
-        List<String> failingTasks) {
+        List<String> failingTasks,
+    @Schema(description = "The ids of the waiting rows that Kabar has not read; null if unknown")
+        ShopOutbox.@Nullable Unread unread,
+    @Schema(description = "When an operator accepted the period of the latest restore")
+        @Nullable Instant acceptedAt) {
 
   @Schema(name = "ShopOutboxRow")
   record Row(
@@ -71,7 +75,8 @@ record BacklogView(
       List<Row> rows,
       @Nullable UncheckedPeriod unchecked,
       boolean keepsOutcomes,
-      List<String> failingTasks) {
+      List<String> failingTasks,
+      @Nullable Instant acceptedAt) {
     return new BacklogView(
         enabled,
         backlog.problem(),
@@ -85,7 +90,9 @@ record BacklogView(
         rows,
         unchecked,
         keepsOutcomes && backlog.problem() == null,
-        failingTasks);
+        failingTasks,
+        backlog.unread(),
+        acceptedAt);
   }
 
   private static @Nullable Long seconds(@Nullable Duration age) {

@@ -77,7 +77,8 @@ class ShopOutboxController {
         rows,
         recovery.unchecked().orElse(null),
         outbox.keepsOutcomes(),
-        tasks.failing());
+        tasks.failing(),
+        recovery.acceptedAt().orElse(null));
   }
 
   private List<BacklogView.Row> oldestRows() {

@@ -828,11 +828,14 @@ abstract class ChangeRowsContract {
     drain();
     assertThat(view().get("unchecked")).isEqualTo(unchecked);
     assertThat(appliedRows.server().tableHasAllReports()).isFalse();
+    assertThat(view().hasNonNull("acceptedAt")).isFalse();
 
     api.post("/shop-outbox/accept-restore", "", Shop.operator());
+    assertThat(view().hasNonNull("acceptedAt")).isTrue();
     backUp();
     restore();
     drain();
+    assertThat(view().hasNonNull("acceptedAt")).as("that was an earlier restore").isFalse();
     assertThat(view().hasNonNull("unchecked")).isFalse();
     assertThat(appliedRows.server().tableHasAllReports()).isTrue();
   }
@@ -845,9 +848,11 @@ abstract class ChangeRowsContract {
 
     assertThat(restoreDiagnostic.run().toString())
         .contains("not compared")
-        .doesNotContain("--accept-restore");
+        .doesNotContain("--finish-restore");
     drain();
-    assertThat(restoreDiagnostic.run().toString()).contains("--accept-restore");
+    assertThat(restoreDiagnostic.run().toString())
+        .containsSubsequence(
+            "pause --reason restore", "report that period again", "--finish-restore");
   }
 
   @ParameterizedTest

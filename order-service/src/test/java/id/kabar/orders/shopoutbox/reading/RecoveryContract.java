@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.intake.recovery.RecoveryState;
+import id.kabar.orders.shopoutbox.ShopOutbox;
 import id.kabar.orders.shopoutbox.connection.KabarUnavailable;
 import id.kabar.orders.shopoutbox.recovery.LostRows;
 import id.kabar.orders.shopoutbox.report.Outcome;
@@ -89,6 +90,19 @@ interface RecoveryContract extends ShopOutboxSteps {
     assertThat(api().post("/shop-outbox/accept-restore", "").status()).isEqualTo(401);
     api().post("/shop-outbox/accept-restore", "", Shop.operator());
     assertThat(recovery().unchecked()).isEmpty();
+  }
+
+  @Test
+  default void rowThatWaitsForItsOrderHasBeenReadAndKeepsThatTime() {
+    insert("shipment", "early", SHIPMENT);
+    assertThat(drain()).containsExactly("waiting");
+    assertThat(shop().texts("select warnings from kabar_outbox").getFirst()).startsWith("taken:");
+    assertThat(outbox(kabar()).backlog().unread()).isEqualTo(new ShopOutbox.Unread(null, null));
+
+    insert("payment", "A", PAID);
+    insert("payment", "B", PAID);
+
+    assertThat(outbox(kabar()).backlog().unread()).isEqualTo(new ShopOutbox.Unread(2L, 3L));
   }
 
   @Test

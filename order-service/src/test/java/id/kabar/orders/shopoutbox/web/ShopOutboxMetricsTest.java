@@ -26,7 +26,7 @@ class ShopOutboxMetricsTest {
 
     assertThat(waiting.value()).isNaN();
 
-    backlog.complete(new ShopOutbox.Backlog(3, null, false, 0, null, null));
+    backlog.complete(new ShopOutbox.Backlog(3, null, false, 0, null, null, null));
     await().until(() -> waiting.value() == 3);
   }
 }
