@@ -66,6 +66,11 @@ public class LedgerCheckpoints {
         "update ledger_checkpoint set server = null where server is not null", Map.of());
   }
 
+  /** Makes the next verification count every unsent email as possibly sent. */
+  public void declareRestore() {
+    statements.query("select declare_restore()", Map.of(), (_, row) -> row);
+  }
+
   /** The highest committed position that this instance has seen; zero if none. */
   public long highestSeen() {
     return highestSeen.get();

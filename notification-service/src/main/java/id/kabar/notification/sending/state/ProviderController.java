@@ -15,6 +15,9 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.security.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -34,6 +37,8 @@ record ProviderController(
     LedgerCheckpoints ledger,
     OrderServiceClient orderService,
     List<LoopHealth> loops) {
+
+  private static final Logger log = LoggerFactory.getLogger(ProviderController.class);
 
   /**
    * The sending state of all instances.
@@ -128,6 +133,25 @@ record ProviderController(
   @PostMapping("/force")
   ProviderStatus force(@RequestBody CommandRequest request, Principal operator) {
     return apply(ManualControl.FORCED, request, operator);
+  }
+
+  @Operation(summary = "Count the waiting emails as possibly sent, while sending is paused")
+  @PostMapping("/declare-restore")
+  ProviderStatus declareRestore(Principal operator) {
+    if (ledger.state() == LedgerState.RECONCILIATION_OFF) { // nothing would verify the ledger again
+      throw Problems.of(
+          HttpStatus.CONFLICT,
+          "reconciliation-off",
+          "A restore can be declared only while reconciliation is on.");
+    }
+    if (!table.whilePaused(ledger::declareRestore)) {
+      throw Problems.of(
+          HttpStatus.CONFLICT,
+          "not-paused",
+          "A restore can be declared only while sending is paused. Run `kabar notifications pause --reason restore`, and repeat this.");
+    }
+    log.info("Operator {} declared a restore", operator.getName());
+    return status();
   }
 
   private ProviderStatus apply(ManualControl manual, CommandRequest request, Principal operator) {

@@ -161,6 +161,19 @@ class ProviderTable {
         });
   }
 
+  /** Runs the action only if sending is paused, and returns whether. Nobody resumes meanwhile. */
+  boolean whilePaused(Runnable action) {
+    return transaction.execute(
+        _ -> {
+          SendingStateMachine locked = jdbc.sql(LOCK).query((row, _) -> state(row)).single();
+          boolean paused = locked.manual().control() == ManualControl.PAUSED;
+          if (paused) {
+            action.run();
+          }
+          return paused;
+        });
+  }
+
   /** The latest commands, newest first. */
   List<ProviderCommand> commands() {
     return jdbc.sql(COMMANDS).query(ProviderCommand.class).list();

@@ -85,6 +85,24 @@ class ReconciliationIT extends SeveralInstances {
   }
 
   @Test
+  void operatorDeclaresARestoreOnlyWhileSendingIsPaused() {
+    JsonNode lastRewind = report().at("/ledger/lastRewindAt");
+    assertThat(operator.call("POST", "/provider/declare-restore", null).expect(409).text())
+        .contains("not-paused");
+    awaitRuns(2);
+    assertThat(report().at("/ledger/lastRewindAt")).isEqualTo(lastRewind);
+
+    command("pause");
+    Entry waiting = delivered();
+    awaitBalance(Map.of("queued", 1));
+    operator.post("/provider/declare-restore", null);
+    command("resume");
+
+    awaitBalance(Map.of("expected", 1, "deadLetters", 1));
+    assertThat(PROVIDER.callsFor(waiting.id)).isZero();
+  }
+
+  @Test
   void recoversLostEventsOnceAndIgnoresTheirLateArrival() {
     List<Entry> lost = Stream.generate(this::lost).limit(10).toList();
 

@@ -77,7 +77,7 @@ class ProviderDiagnosticTest {
     assertThat(finding.message()).contains(operator);
     assertThat(finding.fix())
         .containsSubsequence(
-            "If a restore", "restore FILE --continue", "Otherwise", "notifications resume");
+            "If a restore", "reconcile --finish-restore", "Otherwise", "notifications resume");
   }
 
   @Test
