@@ -215,8 +215,8 @@ class ReleasedServerIT {
     unpackFixtures(released);
 
     String restore = "kabar restore '%s-backup.zip'".formatted(released.fixture());
-    // Confirmed, no change to repeat, the period is left, and no report was repeated
-    String keys = "echo yes; echo yes; echo; echo skip";
+    // Confirmed, no change to repeat, and the shop has repeated no report so far
+    String keys = "echo yes; echo yes; echo later";
     assertThat(sh(UnpackedRelease.onTerminal(restore, keys, original.resolve("screen"))))
         .contains(
             "(Kabar " + released.version() + ")",
@@ -225,6 +225,7 @@ class ReleasedServerIT {
             "cannot check",
             "counting the shop's copies too: 2.",
             "nothing is left to repeat",
+            "Has the shop repeated its reports?",
             "The restore has finished");
     assertThat(operator().get("/provider").path("manual").asString()).isEqualTo("PAUSED");
 

@@ -2,6 +2,7 @@ package id.kabar.oneserver;
 
 import id.kabar.oneserver.Backups.Occasion;
 import id.kabar.operatorcli.deployment.OperatorApi;
+import id.kabar.operatorcli.orders.RestoreRecovery;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.operatorcli.output.Times;
 import id.kabar.serviceclient.Programs;
@@ -197,9 +198,9 @@ public final class ServerRestore {
     return new RestoreRecovery(
         folder.deployment().operator(OperatorApi.NOTIFICATION_SERVICE),
         folder.deployment().operator(OperatorApi.ORDER_SERVICE),
-        containers::query,
         pausedBy(),
-        tableIsWhole(shopRestored));
+        tableIsWhole(shopRestored),
+        RestoreRecovery.TIMEOUT);
   }
 
   boolean tableIsWhole(boolean shopRestored) {
@@ -211,7 +212,7 @@ public final class ServerRestore {
    * compared, so its time is not local.
    */
   private String pausedBy() {
-    return "the restore of " + backedUpAt();
+    return RestoreRecovery.PAUSED_BY + backedUpAt();
   }
 
   /** An unfinished restore may have given the folder this release and the backup's settings. */
@@ -257,7 +258,7 @@ public final class ServerRestore {
       // Kafka's volume must stay: it shows which repeated reports may have been mailed.
       throw stoppedBy(
           e,
-          "No data was changed. If a database is damaged, repeat the restore with --no-save. If it cannot start, delete only its volume and repeat the restore: `docker compose rm --stop --force NAME && docker volume rm %s_NAME`, where NAME is orders-db or notifications-db."
+          "No data was changed. If a database is damaged, repeat the restore with --no-save. If it cannot start or was dropped, delete only its volume and repeat the restore: `docker compose rm --stop --force NAME && docker volume rm %s_NAME`, where NAME is orders-db or notifications-db."
               .formatted(folder.project()));
     } catch (IOException e) {
       throw stoppedBy(e, "No data was changed. Fix the cause and repeat the restore.");

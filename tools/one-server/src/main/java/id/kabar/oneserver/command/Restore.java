@@ -2,14 +2,15 @@ package id.kabar.oneserver.command;
 
 import id.kabar.oneserver.Release;
 import id.kabar.oneserver.RestoreCheck;
-import id.kabar.oneserver.RestoreRecovery;
 import id.kabar.oneserver.ServerBackup;
 import id.kabar.oneserver.ServerRestore;
+import id.kabar.operatorcli.orders.RestoreRecovery;
 import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Programs;
 import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -26,8 +27,6 @@ import picocli.CommandLine.Spec;
       "Verifies the file and the settings, saves the current state, restores both databases, and starts the release of this command with sending paused. Then waits for recovery, asks what the shop's table cannot answer, resumes sending, and backs up. Can be repeated after a failure."
     })
 public final class Restore implements Callable<Integer> {
-
-  private static final Duration RECONCILIATION_TIMEOUT = Duration.ofMinutes(5);
 
   @Spec private CommandSpec command = CommandSpec.create();
 
@@ -68,7 +67,7 @@ public final class Restore implements Callable<Integer> {
   @Option(
       names = "--nothing-repeated",
       description =
-          "The shop has repeated no report, as after a move, so do not declare the restore again before sending resumes.")
+          "With --yes: the shop has repeated no report, as after a move, so do not declare the restore again before sending resumes.")
   private boolean nothingRepeated;
 
   @Override
@@ -104,17 +103,19 @@ public final class Restore implements Callable<Integer> {
 
   private int recover(ServerRestore restore) {
     RestoreRecovery recovery = restore.recovery(shopRestored);
-    boolean recovered = recovery.await(RECONCILIATION_TIMEOUT);
+    boolean recovered = recovery.await();
     boolean forced = confirmed && continued;
     boolean held = pause || (recovered && confirmed && !forced && recovery.hadUncheckedPeriod());
     Runnable backUp = () -> new ServerBackup(restore.folder()).run(null);
     if (recovered && held) {
       recovery.printFirstSteps();
-    } else if (!held
-        && (recovered || forced)
-        && recovery.finish(confirmed ? null : Restore::ask, nothingRepeated, backUp)) {
+    } else if (!held && confirmed && (recovered || forced)) {
+      boolean read = recovery.finishWithoutAsking(nothingRepeated, backUp);
       restore.end();
-      return recovered ? 0 : 1;
+      return recovered && read ? 0 : 1;
+    } else if (!held && recovered && recovery.finish(Restore::ask, backUp)) {
+      restore.end();
+      return 0;
     }
     Terminal.caution(
         "The pause stays. To finish, run `./kabar restore %s %s--continue%s`.",
@@ -124,7 +125,7 @@ public final class Restore implements Callable<Integer> {
     if (!recovered) {
       Terminal.caution(
           "If the shop's database is gone, first remove ORDERS_SHOP_OUTBOX_URL from the settings. With --yes --continue, sending resumes even if recovery has not finished.");
-    } else if (!nothingRepeated) {
+    } else if (confirmed && !nothingRepeated) {
       Terminal.caution("If the shop has repeated no report, add --nothing-repeated.");
     }
     return recovered && held ? 0 : 1;

@@ -12,6 +12,7 @@ import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,8 +40,14 @@ public final class Reconcile implements Callable<Integer> {
   @Option(
       names = "--accept-restore",
       description =
-          "Record that the shop has repeated the reports of the period that a restore left unchecked.")
+          "Only stop naming the period that a restore left unchecked. This declares nothing, and resumes nothing.")
   private boolean acceptRestore;
+
+  @Option(
+      names = "--finish-restore",
+      description =
+          "Wait for the recovery from a restore, ask what Kabar cannot know, and end the restore's pause. Reads the answers from standard input. Each wait lasts up to five minutes, or as long as --wait says.")
+  private boolean finishRestore;
 
   private boolean balanced;
   private List<String> shopFaults = List.of();
@@ -63,6 +70,9 @@ public final class Reconcile implements Callable<Integer> {
     if (waitSeconds < 0) {
       throw new IllegalArgumentException("--wait must not be negative.");
     }
+    if (finishRestore) {
+      return finishRestore();
+    }
     if (acceptRestore) {
       try (Deployment deployment = call.deployment()) {
         deployment.operator(OperatorApi.ORDER_SERVICE).post("/shop-outbox/accept-restore", null);
@@ -73,6 +83,31 @@ public final class Reconcile implements Callable<Integer> {
     }
     call.execute("/reconciliation", this::fetch, this::print);
     return balanced && shopFaults.isEmpty() ? 0 : 1;
+  }
+
+  private int finishRestore() {
+    if (acceptRestore || call.printsJson() || period.from != null || period.to != null) {
+      throw new IllegalArgumentException(
+          "--finish-restore cannot be combined with --accept-restore, --from, --to or --json.");
+    }
+    try (Deployment deployment = call.deployment()) {
+      var recovery =
+          new RestoreRecovery(
+              deployment.operator(OperatorApi.NOTIFICATION_SERVICE),
+              deployment.operator(OperatorApi.ORDER_SERVICE),
+              RestoreRecovery.PAUSED_BY,
+              /* tableIsWhole= */ true,
+              waitSeconds == 0 ? RestoreRecovery.TIMEOUT : Duration.ofSeconds(waitSeconds));
+      if (recovery.await()
+          && recovery.finish(
+              prompt -> String.valueOf(IO.readln(prompt)).strip().toLowerCase(Locale.ROOT),
+              () -> Terminal.caution("Take a new backup."))) {
+        return 0;
+      }
+      Terminal.caution(
+          "The restore has not finished, and any pause stays. To finish, run `./kabar reconcile --finish-restore` again.");
+      return 1;
+    }
   }
 
   private JsonNode fetch(ServiceClient service) {

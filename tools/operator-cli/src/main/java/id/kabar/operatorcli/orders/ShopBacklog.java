@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** The field {@code shopOutbox} of the reconciliation report. */
-public record ShopBacklog(JsonNode json) {
+record ShopBacklog(JsonNode json) {
 
   boolean isEnabled() {
     return json.path("enabled").asBoolean(false);
@@ -20,13 +20,13 @@ public record ShopBacklog(JsonNode json) {
   }
 
   /** A sentence for each reason why a committed report has caused no email. */
-  public List<String> faults() {
+  List<String> faults() {
     List<String> faults = new ArrayList<>();
     if (json.hasNonNull("unchecked")
         && !json.hasNonNull("problem")) { // or the table may yet have them
       faults.add(
-          "A restore may have lost reports from %s to %s that Kabar cannot check, such as those over HTTP. Have the shop report that period again, then run `kabar reconcile --accept-restore`."
-              .formatted(Table.text(json, "unchecked/from"), Table.text(json, "unchecked/to")));
+          uncheckedPeriod()
+              + " Unless sending is paused, run `kabar notifications pause --reason restore`. Only then have the shop report that period again, and run `kabar reconcile --finish-restore`.");
     }
     if (json.isNull()) {
       faults.add(
@@ -45,6 +45,11 @@ public record ShopBacklog(JsonNode json) {
     return faults;
   }
 
+  String uncheckedPeriod() {
+    return "A restore may have lost reports from %s to %s that Kabar cannot check, such as those over HTTP."
+        .formatted(Table.text(json, "unchecked/from"), Table.text(json, "unchecked/to"));
+  }
+
   void printCounts() {
     if (isEnabled()) {
       printCount("waiting", "oldestWaitingSeconds");
@@ -60,7 +65,7 @@ public record ShopBacklog(JsonNode json) {
         json.hasNonNull(oldest) ? " (oldest: " + age(json.get(oldest).asLong()) + ")" : "");
   }
 
-  public void printRows() {
+  void printRows() {
     JsonNode rows = json.path("rows");
     if (rows.isEmpty()) {
       return;

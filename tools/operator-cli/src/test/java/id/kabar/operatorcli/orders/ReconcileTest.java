@@ -66,6 +66,25 @@ class ReconcileTest {
   }
 
   @Test
+  void adviceForAnUncheckedPeriodBeginsWithThePause() throws IOException {
+    String rest = REPORT.formatted("OK", Instant.EPOCH, true, 0).substring(1);
+    try (var deployment = new FakeDeployment("{\"shopOutbox\":{\"unchecked\":{}}," + rest)) {
+      assertThat(deployment.kabar("reconcile").toString())
+          .containsSubsequence("pause --reason restore", "period again", "--finish-restore");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--accept-restore", "--json", "--from=2026-12-02T00:00:00Z"})
+  void finishingARestoreTakesNoOptionOfTheReport(String option) throws IOException {
+    try (var deployment = new FakeDeployment("{}")) {
+      assertThat(deployment.kabar("reconcile", "--finish-restore", option).toString())
+          .contains("cannot be combined");
+      assertThat(deployment.requests()).isEmpty();
+    }
+  }
+
+  @Test
   void acknowledgesAnAcceptedRestoreExceptInJson() throws IOException {
     try (var deployment = new FakeDeployment(REPORT.formatted("OK", Instant.EPOCH, true, 0))) {
       assertThat(deployment.kabar("reconcile", "--accept-restore").output())

@@ -1,0 +1,313 @@
+package id.kabar.operatorcli.orders;
+
+import static id.kabar.operatorcli.output.Table.sentence;
+import static id.kabar.operatorcli.output.Table.text;
+
+import id.kabar.operatorcli.output.Terminal;
+import id.kabar.serviceclient.Polling;
+import id.kabar.serviceclient.ServiceClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The part of a restore in which the services run. It keeps no state, so it can be repeated.
+ *
+ * @param pausedBy how the operator of the restore's own pause begins
+ * @param tableIsWhole false if the shop's table has gone back too, or was written by a version that
+ *     kept no corrections, erasures and outcomes in it
+ * @param timeout of each wait
+ */
+public record RestoreRecovery(
+    ServiceClient notifications,
+    ServiceClient orders,
+    String pausedBy,
+    boolean tableIsWhole,
+    Duration timeout) {
+
+  /** How {@code kabar restore} and restore.sh begin the name of their pause's operator. */
+  public static final String PAUSED_BY = "the restore of ";
+
+  public static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  /** docs/operations/backup-and-failover.md has the same list. */
+  static final String STEPS =
+      """
+      1. First repeat support's address corrections that are newer than the backup, then the erasures and discards. Use their original options, such as `--former-only`. Skip those that Kabar has recovered from the shop's table.
+      2. Have the shop report again what happened in the unchecked period, while sending is paused. The shop must use the corrected addresses and the original times, and omit erased customers. Then repeat the erasures since the backup. If sending has already resumed, begin with `./kabar notifications pause --reason restore`, and end with `./kabar reconcile --finish-restore`.
+      3. Resolve what `./kabar emails --attention` lists, including bounces. Search the provider's log for each email that may have arrived; `./kabar dead-letters list --state OPEN` shows its id and Message-ID. If it is there, run `./kabar dead-letters arrived ID...`. If it is missing and was rejected before the restore, correct its address with `./kabar order NUMBER --resend --correct-address --to ADDRESS --reason TEXT`, or discard it. For the other missing emails, run `./kabar dead-letters replay ID... --force --reason TEXT`. To select all of the shop's copies, which go to your `copy-to` addresses, pass `--copies` instead of ids. Before you resend a bounced email, ask the customer whether a resend has already arrived.
+      4. Retry or dismiss the failed rows that `./kabar shop-outbox` lists.
+      5. Run `./kabar doctor --strict`. On a new machine, set up TLS and the backup schedule again.
+      """;
+
+  private static final String ANSWERS =
+      """
+        yes    It has repeated all of them. Kabar waits until it has read them, and resumes.%s
+        later  It has repeated nothing so far, but it will. Kabar resumes, and doctor keeps naming the period.
+        never  It has repeated nothing so far, and it will not, as after a move. Kabar resumes.
+      Any other answer, as after a partial repeat, keeps the pause.\
+      """;
+
+  /** If Kabar names no period, the shop's repeats are assumed to be no older than this. */
+  private static final Duration UNNAMED_PERIOD = Duration.ofDays(30);
+
+  /** Prints what was recovered and what was not, and returns whether recovery is complete. */
+  public boolean await() {
+    var watch = new ReconciliationWatch(notifications, "");
+    Terminal.info(
+        "Waiting for recovery. %s", watch.report().at("/shopOutbox/problem").stringValue(""));
+    boolean complete = watch.awaitCaughtUp(timeout);
+    JsonNode report = watch.report();
+    var backlog = new ShopBacklog(report.path("shopOutbox"));
+    backlog.printRows();
+    if (!complete) {
+      backlog.faults().forEach(fault -> Terminal.caution("%s", fault));
+      Terminal.error(
+          "The data is restored, but reconciliation has not caught up. `./kabar reconcile --wait 120` shows why.");
+    } else {
+      Terminal.good(
+          hadUncheckedPeriod(backlog.json())
+              ? "The ledger is verified, and has every event of the backup."
+              : "The ledger is verified, and no event is missing from the backup or the shop's outbox.");
+      if (backlog.json().hasNonNull("unchecked")) {
+        Terminal.caution("%s", backlog.uncheckedPeriod());
+      }
+      printRecovered(backlog.json());
+    }
+    printUnsent(report.at("/balance/waiting").asLong(0));
+    return complete;
+  }
+
+  private void printRecovered(JsonNode shop) {
+    if (shop.path("enabled").asBoolean(false) && shop.hasNonNull("recovered")) {
+      String counts = "reports {reports}, corrections {corrections}, erasures {erasures}";
+      Terminal.good(
+          "Recovered from the shop's table since order-service started: %s.",
+          sentence(shop.path("recovered"), counts));
+    }
+    if (shop.path("waiting").asLong(0) > 0) {
+      Terminal.info(
+          "Rows that still wait delay no other order. They fail after orders.shop-outbox.max-wait, and can then be dismissed.");
+    }
+    if (!keptAll(shop)) {
+      Terminal.caution("Corrections, erasures or discards since the backup may be lost.");
+    }
+  }
+
+  private void printUnsent(long waiting) {
+    // In this order, an email that becomes a dead letter meanwhile is not missed.
+    long doubted = notifications.get("/waiting-emails?limit=1").path("mayHaveBeenSent").asLong(0);
+    JsonNode causes = notifications.get("/dead-letters/causes");
+    Terminal.info(
+        "Waiting emails: %s. May have been sent, counting the shop's copies too: %s. Dead letters with the cause OUTCOME_UNKNOWN: %s.",
+        waiting, doubted, causes.at("/OUTCOME_UNKNOWN/OPEN").asLong(0));
+    Terminal.info(
+        "Open bounces: %s. If support's resend of a failed email was still waiting, it is lost, and `./kabar dead-letters list --state OPEN` shows that email again.",
+        causes.at("/BOUNCED/OPEN").asLong(0) + causes.at("/NOT_SENT_BY_PROVIDER/OPEN").asLong(0));
+    printOtherPause();
+  }
+
+  private void printOtherPause() {
+    JsonNode sending = sending();
+    if (isPaused(sending) && !isOwnPause(sending)) {
+      Terminal.caution(
+          "Sending is paused by %s, and stays paused until `./kabar notifications resume --reason TEXT`. Waiting emails become dead letters only then.",
+          text(sending, "manualBy"));
+    }
+  }
+
+  /** The table cannot repeat what was done to a report that it does not have. */
+  private boolean keptAll(JsonNode shop) {
+    return tableIsWhole
+        && !hadUncheckedPeriod(shop)
+        && shop.path("keepsChanges").asBoolean(false)
+        && shop.path("keepsOutcomes").asBoolean(false);
+  }
+
+  /** Whether the restore has left an unchecked period, even one that was accepted in this pause. */
+  public boolean hadUncheckedPeriod() {
+    return hadUncheckedPeriod(shop());
+  }
+
+  private boolean hadUncheckedPeriod(JsonNode shop) {
+    if (!shop.isObject() || shop.hasNonNull("problem") || shop.hasNonNull("unchecked")) {
+      return true; // or order-service cannot tell
+    }
+    JsonNode sending = sending();
+    Instant pausedAt = time(sending.path("since")).orElse(Instant.EPOCH);
+    return isPaused(sending)
+        && time(shop.path("acceptedAt")).filter(pausedAt::isBefore).isPresent();
+  }
+
+  /** Prints what a script's operator does before sending resumes. */
+  public void printFirstSteps() {
+    printStep(1);
+    printStep(2);
+  }
+
+  /**
+   * Asks what Kabar cannot know, and ends the restore's own pause. Returns false if it stays.
+   *
+   * @param operator returns the answer to a prompt, in lower case
+   */
+  public boolean finish(UnaryOperator<String> operator, Runnable backUp) {
+    JsonNode shop = shop();
+    if (!keptAll(shop)) {
+      printStep(1);
+      String prompt = "Use another terminal. Type yes when nothing is left to repeat: ";
+      if (!operator.apply(prompt).equals("yes")) {
+        return false;
+      }
+    }
+    // A failover leaves no period, but its operator pauses so that the shop can repeat reports.
+    boolean asks = hadUncheckedPeriod(shop) || (isPausedForRestore(sending()) && ledgerLostData());
+    if (asks && !settlePeriod(operator)) {
+      return false;
+    }
+    resume(backUp);
+    printLastSteps();
+    return true;
+  }
+
+  /** Returns whether sending may resume. */
+  private boolean settlePeriod(UnaryOperator<String> operator) {
+    printStep(2);
+    Terminal.info(
+        ANSWERS, ledgerLostData() ? " The waiting emails then count as possibly sent." : "");
+    String answer = operator.apply("Has the shop repeated its reports? ");
+    if (!List.of("yes", "later", "never").contains(answer)) {
+      return false;
+    }
+    if (answer.equals("yes") && ledgerLostData()) {
+      if (!awaitRows()) {
+        return false;
+      }
+      declareAgain();
+    }
+    if (!answer.equals("later") && shop().hasNonNull("unchecked")) {
+      orders.post("/shop-outbox/accept-restore", null);
+    }
+    return true;
+  }
+
+  /**
+   * For a script, which accepts no period, and relies on sending to resume in any case. Returns
+   * false if Kabar had not read all repeated rows by then.
+   */
+  public boolean finishWithoutAsking(boolean nothingRepeated, Runnable backUp) {
+    boolean keptAll = keptAll(shop());
+    boolean read = true;
+    if (!nothingRepeated && hadUncheckedPeriod() && ledgerLostData()) {
+      read = awaitRows();
+      declareAgain();
+    }
+    resume(backUp);
+    if (!keptAll) {
+      printStep(1);
+    }
+    printLastSteps();
+    return read;
+  }
+
+  /** A ledger that has every record of the period recognizes the repeats without a declaration. */
+  private boolean ledgerLostData() {
+    JsonNode report = notifications.get("/reconciliation");
+    Instant from =
+        time(report.at("/shopOutbox/unchecked/from")).orElse(Instant.now().minus(UNNAMED_PERIOD));
+    return !report.at("/ledger/verified").asBoolean(false)
+        || time(report.at("/ledger/lastRewindAt")).filter(from::isBefore).isPresent();
+  }
+
+  /** A declaration covers only the rows that Kabar has read by then. Newer rows are no repeats. */
+  private boolean awaitRows() {
+    Terminal.info("Waiting until Kabar has read the shop's rows.");
+    long deadline = System.nanoTime() + timeout.toNanos();
+    long last = Long.MAX_VALUE; // until the table can be read
+    while (true) {
+      JsonNode shop = shop();
+      JsonNode unread = shop.path("unread");
+      if (unread.isObject()) {
+        last = Math.min(last, unread.path("lastId").asLong(0));
+        if (!unread.hasNonNull("firstId") || unread.get("firstId").asLong() > last) {
+          return true;
+        }
+      }
+      if (System.nanoTime() - deadline > 0) {
+        Terminal.error(
+            "Kabar has not read all rows of the shop's outbox within %s s, so a repeated report could cause a second email. `./kabar doctor` shows why. %s",
+            timeout.toSeconds(), shop.path("problem").stringValue(""));
+        return false;
+      }
+      Polling.pause(Duration.ofMillis(500));
+    }
+  }
+
+  /** A repeated report without its original time looks new, so the first declaration misses it. */
+  private void declareAgain() {
+    notifications.post("/provider/declare-restore", null);
+    Terminal.good("Declared the restore again, so the waiting emails count as possibly sent.");
+  }
+
+  private void resume(Runnable backUp) {
+    if (isOwnPause(sending())) {
+      notifications.post("/provider/resume", Map.of("reason", "the restore has finished"));
+      Terminal.good("Resumed sending.");
+    }
+    backUp.run();
+    printOtherPause();
+    Terminal.title("The restore has finished. These steps remain:");
+  }
+
+  private void printLastSteps() {
+    JsonNode report = notifications.get("/reconciliation");
+    if (report.path("shopOutbox").hasNonNull("unchecked")) {
+      printStep(2);
+    }
+    // A waiting email may yet become a dead letter.
+    if (report.at("/balance/waiting").asLong(0) > 0
+        || sending().path("waiting").asLong(0) > 0
+        || notifications
+            .get("/dead-letters/causes")
+            .valueStream()
+            .anyMatch(it -> it.path("OPEN").asLong(0) > 0)) {
+      printStep(3);
+    }
+    if (report.at("/shopOutbox/failed").asLong(0) > 0) {
+      printStep(4);
+    }
+    printStep(5);
+  }
+
+  private boolean isOwnPause(JsonNode sending) {
+    return isPausedForRestore(sending)
+        || (isPaused(sending) && text(sending, "manualBy").startsWith(pausedBy));
+  }
+
+  private static boolean isPausedForRestore(JsonNode sending) {
+    return isPaused(sending) && text(sending, "manualReason").equals("restore");
+  }
+
+  private static boolean isPaused(JsonNode sending) {
+    return text(sending, "manual").equals("PAUSED");
+  }
+
+  private JsonNode sending() {
+    return notifications.get("/provider");
+  }
+
+  private JsonNode shop() {
+    return notifications.get("/reconciliation").path("shopOutbox");
+  }
+
+  private static Optional<Instant> time(JsonNode field) {
+    return field.stringValueOpt().map(Instant::parse);
+  }
+
+  private static void printStep(int number) {
+    Terminal.info(STEPS.lines().toList().get(number - 1));
+  }
+}

@@ -1,0 +1,374 @@
+package id.kabar.operatorcli.orders;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import id.kabar.serviceclient.ServiceClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@ResourceLock(Resources.SYSTEM_OUT)
+class RestoreRecoveryTest {
+
+  private static final String OWN = "the restore of 2026-12-02T00:00:00Z";
+  private static final String KEEPS_ALL = "'keepsChanges':true,'keepsOutcomes':true";
+  private static final String UNCHECKED =
+      "'unchecked':{'from':'2026-12-01T00:00:00Z','to':'2026-12-02T00:00:00Z'}";
+  private static final String DECLARE = "/provider/declare-restore";
+  private static final String ACCEPT = "/shop-outbox/accept-restore";
+  private static final String RESUME = "/provider/resume";
+
+  /** The questions, the POST requests and the backup, in their order. */
+  private final List<String> steps = new CopyOnWriteArrayList<>();
+
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private final PrintStream standardOutput = System.out;
+  private HttpServer services;
+  private volatile String shop = KEEPS_ALL;
+  private volatile String pausedBy = OWN;
+  private volatile String pauseReason = "a reason";
+  private volatile String ledger = "'verified':true,'lastRewindAt':'" + Instant.now() + "'";
+  private volatile String unread = "{}";
+  private volatile boolean emailsRemain = true;
+  private boolean tableIsWhole = true;
+  private Duration timeout = Duration.ofMinutes(1);
+
+  /** What {@link #unread} becomes with each report, once the command waits for the rows. */
+  private final Queue<String> backlog = new ArrayDeque<>();
+
+  @BeforeEach
+  void start() throws IOException {
+    services = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    services.createContext("/", this::respond);
+    services.start();
+    System.setOut(new PrintStream(output, true, UTF_8));
+  }
+
+  @AfterEach
+  void stop() {
+    System.setOut(standardOutput);
+    services.stop(0);
+  }
+
+  @Test
+  void reportsWhatWasRecoveredAndCountsTheWaitingEmailsThatMayHaveBeenSent() {
+    shop = KEEPS_ALL + ",'recovered':{'reports':14,'corrections':2,'erasures':1}";
+    pausedBy = "dewi";
+
+    assertThat(recovery().await()).isTrue();
+
+    assertThat(output.toString(UTF_8))
+        .contains(
+            "reports 14, corrections 2, erasures 1",
+            "Waiting emails: 6. May have been sent, counting the shop's copies too: 4.",
+            "Open bounces: 3.",
+            "Sending is paused by dewi")
+        .doesNotContain("may be lost");
+    assertThat(steps).isEmpty();
+  }
+
+  @Test
+  void listsARowThatWaitsForItsOrder() {
+    shop =
+        KEEPS_ALL
+            + ",'waiting':1,'failed':0,'rows':[{'id':7,'status':'waiting','orderNumber':'INV-7','createdAt':'2026-12-01T00:00:00Z'}]";
+
+    assertThat(recovery().await()).isTrue();
+
+    assertThat(output.toString(UTF_8)).contains("INV-7", "still wait");
+  }
+
+  @Test
+  void oldFailedRowIsOnlyAStepThatRemains() {
+    shop = KEEPS_ALL + ",'failed':1";
+
+    assertThat(recovery().await()).isTrue();
+    assertThat(finish()).isTrue();
+
+    assertThat(output.toString(UTF_8))
+        .containsSubsequence("no event is missing", "has finished", "dismiss the failed rows")
+        .doesNotContain("may have no email");
+  }
+
+  @Test
+  void printsOnlyTheStepsThatRemain() {
+    emailsRemain = false;
+
+    assertThat(finish()).isTrue();
+
+    assertThat(output.toString(UTF_8).lines().filter(line -> line.matches("\\d\\. .*")))
+        .singleElement()
+        .asString()
+        .contains("doctor --strict");
+  }
+
+  @Test
+  void recoveryIsNotCompleteWhileTheShopIsUnreachable() {
+    shop = "'problem':'Connection refused.'";
+    timeout = Duration.ZERO;
+
+    assertThat(recovery().await()).isFalse();
+
+    assertThat(output.toString(UTF_8))
+        .contains("Waiting for recovery. Connection refused.")
+        .doesNotContain("Recovered");
+  }
+
+  @Test
+  void asksNothingIfTheTableHasKeptEverythingAndBacksUpAfterThePause() {
+    assertThat(finish()).isTrue();
+
+    assertThat(steps).containsExactly("/provider/resume", "backup");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'keepsChanges':false,'keepsOutcomes':true | true
+          'keepsChanges':true                       | true
+          'keepsOutcomes':true                      | true
+          'keepsChanges':true,'keepsOutcomes':true  | false
+          """)
+  void keepsThePauseUntilTheOperatorHasRepeatedWhatTheTableMayLack(String fields, boolean whole) {
+    shop = fields;
+    tableIsWhole = whole;
+
+    assertThat(finish("no")).isFalse();
+    assertThat(steps).containsExactly("question");
+    assertThat(output.toString(UTF_8)).contains("repeat support's address corrections");
+
+    assertThat(finish("yes")).isTrue();
+    assertThat(steps).containsExactly("question", "question", "/provider/resume", "backup");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "yes, /provider/declare-restore /shop-outbox/accept-restore /provider/resume backup",
+    "later, /provider/resume backup",
+    "never, /shop-outbox/accept-restore /provider/resume backup",
+    "some, ''",
+    "'', ''"
+  })
+  void oneAnswerSettlesAnUncheckedPeriod(String answer, String expected) {
+    shop = KEEPS_ALL + "," + UNCHECKED;
+
+    assertThat(finish("yes", answer)).isEqualTo(!expected.isEmpty());
+
+    assertThat(String.join(" ", steps)).isEqualTo(("question question " + expected).strip());
+  }
+
+  @Test
+  void declaresOnceTheRowsThatExistedAtTheAnswerAreRead() {
+    shop = UNCHECKED;
+    backlog.addAll(
+        List.of(
+            "null",
+            "{'firstId':3,'lastId':9}",
+            "{'firstId':9,'lastId':12}",
+            "{'firstId':10,'lastId':15}"));
+
+    assertThat(finish("yes", "yes")).isTrue();
+
+    assertThat(steps)
+        .containsExactly(
+            "question",
+            "question",
+            "poll",
+            "poll",
+            "poll",
+            "poll",
+            DECLARE,
+            ACCEPT,
+            RESUME,
+            "backup");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {"{'firstId':3,'lastId':3}", "null"})
+  void rowsThatStayUnreadKeepThePause(String rows) {
+    shop = UNCHECKED;
+    unread = rows;
+    timeout = Duration.ZERO;
+
+    assertThat(finish("yes", "yes")).isFalse();
+
+    assertThat(steps).containsExactly("question", "question");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'verified':true                                       | false
+          'verified':true,'lastRewindAt':'2026-11-30T00:00:00Z' | false
+          'verified':true,'lastRewindAt':'2026-12-01T00:00:01Z' | true
+          'verified':false                                      | true
+          """)
+  void declaresOnlyIfTheLedgerMayLackRecordsOfThePeriod(String state, boolean declared) {
+    shop = UNCHECKED;
+    ledger = state;
+
+    assertThat(finish("yes", "yes")).isTrue();
+
+    assertThat(steps.contains(DECLARE)).isEqualTo(declared);
+    assertThat(steps).endsWith(ACCEPT, RESUME, "backup");
+  }
+
+  @Test
+  void asksWithoutAPeriodIfTheOperatorHasPausedForRepeats() {
+    pausedBy = "dewi";
+    pauseReason = "restore";
+
+    assertThat(finish("yes")).isTrue();
+
+    assertThat(steps).containsExactly("question", DECLARE, RESUME, "backup");
+  }
+
+  @Test
+  void asksEvenIfThePeriodWasAcceptedDuringThePause() {
+    shop = KEEPS_ALL + ",'acceptedAt':'2026-12-02T01:00:01Z'";
+
+    assertThat(finish("yes", "yes")).isTrue();
+
+    assertThat(steps).containsExactly("question", "question", DECLARE, RESUME, "backup");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {"{} | true", "{'firstId':3,'lastId':3} | false"})
+  void scriptIsAskedNothingAcceptsNoPeriodAndAlwaysResumes(String rows, boolean succeeds) {
+    shop = UNCHECKED;
+    unread = rows;
+    timeout = Duration.ZERO;
+
+    assertThat(finishScript(false)).isEqualTo(succeeds);
+
+    assertThat(steps).containsExactly(DECLARE, RESUME, "backup");
+    assertThat(output.toString(UTF_8))
+        .containsSubsequence("report again", "pause --reason restore", "--finish-restore");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2026-12-02T01:00:01Z, false, /provider/declare-restore /provider/resume backup",
+    "2026-12-02T01:00:01Z, true, /provider/resume backup",
+    "2026-12-02T00:59:59Z, false, /provider/resume backup"
+  })
+  void periodThatWasAcceptedMeanwhileIsDeclaredAgainUnlessNothingWasRepeated(
+      String acceptedAt, boolean nothingRepeated, String expected) {
+    shop = KEEPS_ALL + ",'acceptedAt':'" + acceptedAt + "'";
+
+    assertThat(finishScript(nothingRepeated)).isTrue();
+
+    assertThat(String.join(" ", steps)).isEqualTo(expected);
+  }
+
+  @Test
+  void periodIsAssumedWhileOrderServiceDoesNotRespond() {
+    shop = "";
+
+    assertThat(recovery().hadUncheckedPeriod()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dewi", "the restore of 2026-12-01T00:00:00Z"})
+  void keepsThePauseOfAnOperatorOrOfAnEarlierRestore(String operator) {
+    pausedBy = operator;
+
+    assertThat(finish()).isTrue();
+
+    assertThat(steps).containsExactly("backup");
+    assertThat(output.toString(UTF_8)).contains("Sending is paused by " + operator);
+  }
+
+  @Test
+  void manualHasTheSameSteps() throws IOException {
+    String manual = Files.readString(Path.of("../../docs/operations/backup-and-failover.md"));
+
+    assertThat(manual.replaceAll("\\[([^]]+)]\\([^)]+\\)", "$1"))
+        .containsIgnoringWhitespaces(RestoreRecovery.STEPS.replace("./kabar", "kabar"));
+  }
+
+  private boolean finish(String... answers) {
+    Iterator<String> next = List.of(answers).iterator();
+    return recovery()
+        .finish(_ -> steps.add("question") ? next.next() : "", () -> steps.add("backup"));
+  }
+
+  private boolean finishScript(boolean nothingRepeated) {
+    return recovery().finishWithoutAsking(nothingRepeated, () -> steps.add("backup"));
+  }
+
+  private RestoreRecovery recovery() {
+    var client =
+        ServiceClient.of(URI.create("http://localhost:" + services.getAddress().getPort()));
+    return new RestoreRecovery(client, client, OWN, tableIsWhole, timeout);
+  }
+
+  private void respond(HttpExchange exchange) throws IOException {
+    String path = exchange.getRequestURI().getPath();
+    if (exchange.getRequestMethod().equals("POST")) {
+      steps.add(path);
+    }
+    if (output.toString(UTF_8).contains("Waiting until Kabar has read") && !backlog.isEmpty()) {
+      steps.add("poll");
+      unread = backlog.remove();
+    }
+    String table =
+        shop.isEmpty() ? "null" : "{'enabled':true,'unread':%s,%s}".formatted(unread, shop);
+    String json =
+        switch (path) {
+          case "/provider" ->
+              "{'manual':'PAUSED','since':'2026-12-02T01:00:00Z','manualBy':'%s','manualReason':'%s'}"
+                  .formatted(pausedBy, pauseReason);
+          case "/dead-letters/causes" ->
+              emailsRemain
+                  ? "{'BOUNCED':{'OPEN':2,'RESOLVED':5},'NOT_SENT_BY_PROVIDER':{'OPEN':1}}"
+                  : "{'BOUNCED':{'RESOLVED':5}}";
+          case "/waiting-emails" -> "{'mayHaveBeenSent':4}";
+          case "/reconciliation" ->
+              """
+              {'state':'OK','lastRunAt':%s,'ledger':{%s},
+               'balance':{'missing':0,'unread':0,'waiting':%s},'shopOutbox':%s}
+              """
+                  .formatted(System.nanoTime(), ledger, emailsRemain ? 6 : 0, table);
+          default -> "{}";
+        };
+    try (exchange) {
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write(json.replace('\'', '"').getBytes(UTF_8));
+    }
+  }
+}
