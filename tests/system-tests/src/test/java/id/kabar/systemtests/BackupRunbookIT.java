@@ -1,14 +1,17 @@
 package id.kabar.systemtests;
 
 import static id.kabar.systemtests.Kabar.NOTIFICATION;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.serviceclient.Programs;
 import id.kabar.systemtests.Shop.Purchase;
 import id.kabar.testservers.ExternalProgram;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,7 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,10 +31,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Executes the commands of docs/operations/backup-and-failover.md with the services' own roles. */
+/** Executes the commands of the runbook and of its second page with the services' own roles. */
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
 class BackupRunbookIT {
+
+  private static final String NOTIFICATIONS = "restore.sh --pause";
+  private static final String ORDERS = "restore.sh \"$ORDERS_SERVER";
+  private static final String FINISH = "--finish-restore";
 
   @TempDir private Path backups;
 
@@ -61,7 +68,7 @@ class BackupRunbookIT {
     emails.pause();
     List<Purchase> orders = new ArrayList<>(emails.buy(3));
     emails.awaitWaiting(3);
-    execute(kabar, "Back up");
+    backUp(kabar);
     emails.resume();
     orders.addAll(emails.buy(3));
     kabar.awaitConsumed();
@@ -70,14 +77,16 @@ class BackupRunbookIT {
     emails.awaitWaiting(3);
 
     kabar.stop(NOTIFICATION);
-    restore(kabar, "notifications");
-    execute(kabar, "If Kafka was restored too");
+    restore(kabar, "notifications", command(NOTIFICATIONS));
     kabar.start(NOTIFICATION);
+    assertThat(execute(kabar, "echo yes | " + command(FINISH)))
+        .contains("Sending is paused by operator", "The restore has finished")
+        .doesNotContain("Has the shop repeated", "Resumed sending");
     emails.resume();
 
     assertThat(emails.awaitBalance(from, 9).required("recovered").asInt()).isPositive();
     assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
-    assertThat(execute(kabar, "Check the result"))
+    assertThat(execute(kabar, "kabar reconcile --wait 120"))
         .contains("restored to an earlier state", "No event is missing");
   }
 
@@ -88,20 +97,122 @@ class BackupRunbookIT {
     List<Purchase> orders = new ArrayList<>(emails.buy(2));
     kabar.awaitConsumed();
     Kabar.patiently("the reader has polled").until(kabar.databases()::hasNotedAReportOverHttp);
-    execute(kabar, "Back up");
+    backUp(kabar);
+    JsonNode lastRewind = lastRewind(kabar);
 
+    execute(kabar, command("pause --reason restore"));
     kabar.scale(Kabar.RELAY, 0);
     kabar.stop(Kabar.ORDER_SERVICE);
-    restore(kabar, "orders");
+    restore(kabar, "orders", command(ORDERS));
     kabar.heal();
-    Script.Run unchecked = Script.run(kabar, "./kabar", "reconcile");
-    Script.Run accepted = Script.run(kabar, "./kabar", "reconcile", "--accept-restore");
-    assertThat(unchecked.output()).contains("cannot check");
-    assertThat(accepted.output()).contains("expected").doesNotContain("cannot check");
     orders.addAll(emails.buy(2));
 
+    assertThat(execute(kabar, "printf 'yes\\nyes\\n' | " + command(FINISH)))
+        .contains("cannot check", "Has the shop repeated its reports?", "Resumed sending")
+        .doesNotContain("possibly sent");
+    assertThat(
+            kabar
+                .management(NOTIFICATION)
+                .get("/reconciliation")
+                .at("/shopOutbox/unchecked")
+                .isObject())
+        .isFalse();
     emails.awaitBalance(from, 4);
     assertThat(orders).allMatch(each -> emails.sentFor(each) == 1);
+    assertThat(lastRewind(kabar)).isEqualTo(lastRewind);
+  }
+
+  /** No store knows the repeated report, and the provider has no keys that would drop its email. */
+  @Test
+  void reportThatIsRepeatedBehindABacklogIsNotMailedAfterADroppedDatabase(Kabar kabar)
+      throws Exception {
+    kabar.scale(NOTIFICATION, 1);
+    Emails emails = new Emails(kabar);
+    emails.awaitSent(emails.buy(1));
+    kabar.awaitConsumed();
+    Kabar.patiently("the reader has polled").until(kabar.databases()::hasNotedAReportOverHttp);
+    backUp(kabar);
+
+    kabar.databases().drop("notifications");
+    assertThat(Script.run(kabar, "./kabar", "doctor").output())
+        .contains("databases/notifications.sql");
+    kabar.kill(NOTIFICATION);
+    kabar.scale(Kabar.RELAY, 0);
+    kabar.stop(Kabar.ORDER_SERVICE);
+    String restore = command(NOTIFICATIONS).replace("--pause", "--pause --declare");
+    assertThat(run(kabar, restore).output()).contains("create it with databases/notifications.sql");
+    execute(kabar, command("-f databases/notifications.sql"));
+    execute(kabar, command(ORDERS));
+    execute(kabar, restore);
+
+    var settings = new ConcurrentHashMap<>(Map.of("EMAIL_IDEMPOTENCY_KEYS", "false"));
+    kabar.stack().withEach(Service.NOTIFICATION_SERVICE, _ -> settings);
+    try {
+      kabar.heal();
+      assertThat(finishWhileARowIsUnread(kabar))
+          .containsSubsequence("Declared the restore again", "Resumed sending");
+
+      Kabar.patiently("the repeated report has an unknown outcome")
+          .until(
+              () ->
+                  kabar
+                      .management(NOTIFICATION)
+                      .get("/dead-letters?state=OPEN&cause=OUTCOME_UNKNOWN")
+                      .findValuesAsString("orderNumber")
+                      .contains("repeated"));
+      assertThat(kabar.provider().acceptedFor("repeated@example.com")).isZero();
+      emails.awaitSent(emails.buy(1));
+    } finally {
+      settings.clear();
+      kabar.stop(NOTIFICATION);
+    }
+  }
+
+  /** The shop repeats a payment at the prompt, and a lock keeps the reader from that row. */
+  private String finishWhileARowIsUnread(Kabar kabar) throws Exception {
+    Path screen = backups.resolve("screen");
+    var builder = new ProcessBuilder(shell(kabar, command(FINISH)));
+    builder.environment().putAll(Script.selecting(kabar.stack()));
+    Process finish = builder.redirectErrorStream(true).redirectOutput(screen.toFile()).start();
+    try (var keys = new PrintStream(finish.getOutputStream(), true, UTF_8);
+        Connection shop = kabar.stack().postgres().connect(ShopDatabase.NAME);
+        Statement lock = shop.createStatement()) {
+      keys.println("yes");
+      awaitOnScreen(finish, screen, "Has the shop repeated its reports?");
+      kabar.freeze(Kabar.ORDER_SERVICE);
+      ShopDatabase.Row.of(
+              "payment",
+              Map.of(
+                  "orderNumber",
+                  "repeated",
+                  "customerEmail",
+                  "repeated@example.com",
+                  "totalAmount",
+                  100))
+          .insert(shop);
+      shop.setAutoCommit(false);
+      lock.execute("select from kabar_outbox where status = 'waiting' for update");
+      kabar.thaw(Kabar.ORDER_SERVICE);
+
+      keys.println("yes");
+      awaitOnScreen(finish, screen, "Waiting until Kabar has read");
+      assertThat(execute(kabar, "kabar notifications status")).contains("paused by the restore");
+      assertThat(screen).content().doesNotContain("Declared the restore again");
+      shop.rollback();
+
+      Kabar.patiently("the command has ended").until(() -> !finish.isAlive());
+      assertThat(finish.exitValue()).as(Files.readString(screen)).isZero();
+      return Files.readString(screen);
+    } finally {
+      finish.descendants().forEach(ProcessHandle::destroy);
+      finish.destroy();
+    }
+  }
+
+  private static void awaitOnScreen(Process command, Path screen, String text) {
+    Kabar.patiently(text)
+        .until(() -> !command.isAlive() || Files.readString(screen).contains(text));
+    assertThat(screen).content().contains(text);
   }
 
   @Test
@@ -116,10 +227,9 @@ class BackupRunbookIT {
     JsonNode lastRewind = lastRewind(kabar);
 
     kabar.stop(NOTIFICATION);
-    execute(kabar, "Back up");
-    restore(kabar, "notifications");
+    backUp(kabar);
     kabar.broker().deleteGroup("notification-service-ledger");
-    execute(kabar, "Move to new servers");
+    restore(kabar, "notifications", command("restore.sh --moved"));
     kabar.start(NOTIFICATION);
     emails.resume();
 
@@ -133,12 +243,13 @@ class BackupRunbookIT {
   }
 
   /** The restore skips parts of the dump, which must not include anything that a migration made. */
-  private void restore(Kabar kabar, String database) throws IOException, InterruptedException {
+  private void restore(Kabar kabar, String database, String command)
+      throws IOException, InterruptedException {
     String url =
         "postgresql://%1$s:%1$s@127.0.0.1:%2$s/%3$s"
             .formatted(PostgresServer.SUPERUSER, kabar.stack().port(Service.POSTGRES), database);
     List<String> before = objectsOf(url);
-    execute(kabar, "Restore " + database);
+    execute(kabar, command);
     assertThat(objectsOf(url)).isNotEmpty().isEqualTo(before);
   }
 
@@ -149,27 +260,47 @@ class BackupRunbookIT {
         .toList();
   }
 
-  /** Runs the first shell block under a heading. */
-  private String execute(Kabar kabar, String heading) throws IOException, InterruptedException {
-    Matcher block =
-        Pattern.compile("(?ms)^#+ " + heading + "$.*?^```sh\n(.+?)^```$")
-            .matcher(
-                Files.readString(
-                    Script.CHECKOUT.resolve("docs/operations/backup-and-failover.md")));
-    assertThat(block.find()).as(heading).isTrue();
-    String server = "postgresql://%1$s:%1$s@127.0.0.1:" + kabar.stack().port(Service.POSTGRES);
-    Script.Run run =
-        Script.run(
-            kabar,
-            "env",
-            "ORDERS_SERVER=" + server.formatted("order_service"),
-            "NOTIFICATIONS_SERVER=" + server.formatted("notification_service"),
-            "BACKUPS=" + backups,
-            "PATH=" + Script.CHECKOUT + ":" + System.getenv("PATH"), // the page writes `kabar`
-            "sh",
-            "-euc",
-            block.group(1));
+  private void backUp(Kabar kabar) throws IOException, InterruptedException {
+    execute(kabar, command("--file=\"$BACKUPS/orders.dump"));
+    execute(kabar, command("--file=\"$BACKUPS/notifications.dump"));
+  }
+
+  /** The first line with this text in the shell blocks of the two pages. */
+  private static String command(String text) throws IOException {
+    Path pages = Script.CHECKOUT.resolve("docs/operations");
+    return Pattern.compile("(?ms)^ *```sh\n(.+?)^ *```$")
+        .matcher(
+            Files.readString(pages.resolve("backup-and-failover.md"))
+                + Files.readString(pages.resolve("moves-and-failovers.md")))
+        .results()
+        .flatMap(block -> block.group(1).lines())
+        .filter(line -> line.contains(text))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("The runbook has no command with " + text));
+  }
+
+  private String execute(Kabar kabar, String command) throws IOException, InterruptedException {
+    Script.Run run = run(kabar, command);
     assertThat(run.code()).as(run.output()).isZero();
     return run.output();
+  }
+
+  private Script.Run run(Kabar kabar, String command) throws IOException, InterruptedException {
+    return Script.run(kabar, shell(kabar, command));
+  }
+
+  private String[] shell(Kabar kabar, String command) {
+    String server = "postgresql://%1$s:%1$s@127.0.0.1:" + kabar.stack().port(Service.POSTGRES);
+    return new String[] {
+      "env",
+      "ORDERS_SERVER=" + server.formatted("order_service"),
+      "NOTIFICATIONS_SERVER=" + server.formatted("notification_service"),
+      "ADMIN_SERVER=" + server.formatted(PostgresServer.SUPERUSER),
+      "BACKUPS=" + backups,
+      "PATH=" + Script.CHECKOUT + ":" + System.getenv("PATH"), // the page writes `kabar`
+      "sh",
+      "-euc",
+      command
+    };
   }
 }
