@@ -89,7 +89,7 @@ enum Action {
   LOSE_SERVER_TWICE(Theme.RESTORES, 1),
   READ_OUTCOMES(Theme.RESTORES, 1),
   BEGIN_TO_VERIFY(Theme.RESTORES, 1),
-  /** With the target 2, the restore is then declared again. */
+  /** With the target 2, sending is paused meanwhile, and the operator then finishes the restore. */
   REPEAT_LOST_ORDERS(Theme.RESTORES, 2),
   /** And the erasures. */
   REPEAT_CORRECTIONS(Theme.RESTORES, 1),

@@ -290,15 +290,13 @@ final class Restores {
     sender.verify();
   }
 
-  /** What {@code kabar restore} does before it resumes sending. */
-  void declareAgainAfter(Runnable repeatReports) {
-    List<Report> owed = shop.reports(State.OWED);
-    repeatReports.run();
+  /** The second declaration, which covers the reports that were owed before the shop's repeats. */
+  void declareAgain(List<Report> owed) {
     world.advance(Step.DURATION);
     // The relay has not seen the events of the repeated reports yet.
     noteLostFromLedger(
         world.time.instant(), each -> each.isDated() || (owed.contains(each) && each.inKabar));
-    world.notifications.jdbc().sql("select declare_restore()").query().singleRow();
+    world.notificationService.post("/provider/declare-restore", Map.of()).requireSuccess();
     owed.stream()
         .filter(each -> each.email != null && each.state == State.RECORDED)
         .forEach(each -> guarantees.duplicates.noteRepeatedBeforeDeclaration(each.email));

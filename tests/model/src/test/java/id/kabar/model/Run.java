@@ -365,7 +365,7 @@ final class Run {
       case LOSE_SERVER -> loseOrders(step, restores::loseServer);
       case REPEAT_LOST_ORDERS -> {
         if (step.target() == 2) {
-          restores.declareAgainAfter(runbook::repeatReports);
+          runbook.repeatReportsAndFinishRestore(operator, restores);
         } else {
           runbook.repeatReports();
         }

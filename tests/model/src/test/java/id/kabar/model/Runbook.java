@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** What the shop and an operator repeat after a restore of {@code orders}, or after an outage. */
 final class Runbook {
@@ -34,6 +35,31 @@ final class Runbook {
     this.shop = shop;
     this.entrances = entrances;
     this.erasures = erasures;
+  }
+
+  /**
+   * The shop repeats its reports during a pause, and the operator answers "yes" to {@code kabar
+   * reconcile --finish-restore}. Every unchecked period of the model begins at its start.
+   */
+  void repeatReportsAndFinishRestore(Operator operator, Restores restores) {
+    boolean ownPause =
+        !world.notificationService.get("/provider").required("manual").asString().equals("PAUSED");
+    if (ownPause) {
+      world
+          .notificationService
+          .post("/provider/pause", Map.of("reason", "restore"))
+          .requireSuccess();
+    }
+    List<Report> owed = shop.reports(State.OWED);
+    repeatReports(); // ends when Kabar has read the rows
+    JsonNode ledger = world.notificationService.get("/reconciliation").required("ledger");
+    if (!ledger.required("verified").asBoolean() || ledger.hasNonNull("lastRewindAt")) {
+      restores.declareAgain(owed);
+    }
+    operator.acceptRestore();
+    if (ownPause) {
+      world.notificationService.post("/provider/resume", Map.of("reason", "done")).requireSuccess();
+    }
   }
 
   void repeatReports() {
