@@ -215,7 +215,7 @@ class ReleasedServerIT {
     unpackFixtures(released);
 
     String restore = "kabar restore '%s-backup.zip'".formatted(released.fixture());
-    // Confirmed, no change to repeat, and the shop has repeated no report so far
+    // Confirmed, no change to redo, and the shop has repeated no report so far
     String keys = "echo yes; echo yes; echo later";
     assertThat(sh(UnpackedRelease.onTerminal(restore, keys, original.resolve("screen"))))
         .contains(
@@ -224,7 +224,7 @@ class ReleasedServerIT {
             "has every event of the backup",
             "cannot check",
             "counting the shop's copies too: 2.",
-            "nothing is left to repeat",
+            "is left to redo",
             "Has the shop repeated its reports?",
             "The restore has finished");
     assertThat(operator().get("/provider").path("manual").asString()).isEqualTo("PAUSED");

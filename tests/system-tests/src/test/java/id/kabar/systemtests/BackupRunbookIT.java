@@ -39,6 +39,8 @@ class BackupRunbookIT {
   private static final String NOTIFICATIONS = "restore.sh --pause";
   private static final String ORDERS = "restore.sh \"$ORDERS_SERVER";
   private static final String FINISH = "--finish-restore";
+  private static final String FIRST_PROMPT = "is left to redo";
+  private static final String QUESTION = "Has the shop repeated its reports?";
 
   @TempDir private Path backups;
 
@@ -79,9 +81,9 @@ class BackupRunbookIT {
     kabar.stop(NOTIFICATION);
     restore(kabar, "notifications", command(NOTIFICATIONS));
     kabar.start(NOTIFICATION);
-    assertThat(execute(kabar, "echo yes | " + command(FINISH)))
+    assertThat(finishWithNothingToRepeat(kabar))
         .contains("Sending is paused by operator", "The restore has finished")
-        .doesNotContain("Has the shop repeated", "Resumed sending");
+        .doesNotContain("Declared the restore again", "Resumed sending");
     emails.resume();
 
     assertThat(emails.awaitBalance(from, 9).required("recovered").asInt()).isPositive();
@@ -108,7 +110,7 @@ class BackupRunbookIT {
     orders.addAll(emails.buy(2));
 
     assertThat(execute(kabar, "printf 'yes\\nyes\\n' | " + command(FINISH)))
-        .contains("cannot check", "Has the shop repeated its reports?", "Resumed sending")
+        .contains("cannot check", QUESTION, "Resumed sending")
         .doesNotContain("possibly sent");
     assertThat(
             kabar
@@ -168,17 +170,37 @@ class BackupRunbookIT {
     }
   }
 
+  /** The first prompt appears only if the shop's table may lack support's changes. */
+  private String finishWithNothingToRepeat(Kabar kabar) throws Exception {
+    Path screen = backups.resolve("screen");
+    Process finish = startFinish(kabar, screen);
+    try (var keys = new PrintStream(finish.getOutputStream(), true, UTF_8)) {
+      awaitOnScreen(finish, screen, "Open bounces");
+      Kabar.patiently("a prompt")
+          .until(
+              () -> Files.readString(screen),
+              text -> text.contains(FIRST_PROMPT) || text.contains(QUESTION));
+      if (Files.readString(screen).contains(FIRST_PROMPT)) {
+        keys.println("yes");
+      }
+      awaitOnScreen(finish, screen, QUESTION);
+      keys.println("never");
+      return awaitSuccess(finish, screen);
+    } finally {
+      finish.descendants().forEach(ProcessHandle::destroy);
+      finish.destroy();
+    }
+  }
+
   /** The shop repeats a payment at the prompt, and a lock keeps the reader from that row. */
   private String finishWhileARowIsUnread(Kabar kabar) throws Exception {
     Path screen = backups.resolve("screen");
-    var builder = new ProcessBuilder(shell(kabar, command(FINISH)));
-    builder.environment().putAll(Script.selecting(kabar.stack()));
-    Process finish = builder.redirectErrorStream(true).redirectOutput(screen.toFile()).start();
+    Process finish = startFinish(kabar, screen);
     try (var keys = new PrintStream(finish.getOutputStream(), true, UTF_8);
         Connection shop = kabar.stack().postgres().connect(ShopDatabase.NAME);
         Statement lock = shop.createStatement()) {
       keys.println("yes");
-      awaitOnScreen(finish, screen, "Has the shop repeated its reports?");
+      awaitOnScreen(finish, screen, QUESTION);
       kabar.freeze(Kabar.ORDER_SERVICE);
       ShopDatabase.Row.of(
               "payment",
@@ -200,13 +222,23 @@ class BackupRunbookIT {
       assertThat(screen).content().doesNotContain("Declared the restore again");
       shop.rollback();
 
-      Kabar.patiently("the command has ended").until(() -> !finish.isAlive());
-      assertThat(finish.exitValue()).as(Files.readString(screen)).isZero();
-      return Files.readString(screen);
+      return awaitSuccess(finish, screen);
     } finally {
       finish.descendants().forEach(ProcessHandle::destroy);
       finish.destroy();
     }
+  }
+
+  private Process startFinish(Kabar kabar, Path screen) throws IOException {
+    var builder = new ProcessBuilder(shell(kabar, command(FINISH)));
+    builder.environment().putAll(Script.selecting(kabar.stack()));
+    return builder.redirectErrorStream(true).redirectOutput(screen.toFile()).start();
+  }
+
+  private static String awaitSuccess(Process command, Path screen) throws IOException {
+    Kabar.patiently("the command has ended").until(() -> !command.isAlive());
+    assertThat(command.exitValue()).as(Files.readString(screen)).isZero();
+    return Files.readString(screen);
   }
 
   private static void awaitOnScreen(Process command, Path screen, String text) {

@@ -25,7 +25,8 @@ class ShopOutboxReportIT extends RunningService {
         {"enabled":true,"problem":null,"waiting":2,"oldestWaitingSeconds":70,"late":true,"failed":1,"oldestFailedSeconds":5,
          "rows":[{"id":7,"type":"payment","orderNumber":"A", "reference": "1042","status":"failed","createdAt":"2026-11-30T10:15:00Z","error":"E"}],
          "unchecked":{"from":"2026-11-29T10:15:00Z","to":"2026-11-30T10:15:00Z"},"keepsOutcomes":true,
-         "keepsChanges":true,"recovered":{"reports":3,"corrections":2,"erasures":1}}
+         "keepsChanges":true,"recovered":{"reports":3,"corrections":2,"erasures":1},
+         "unread":{"firstId":8,"lastId":9},"acceptedAt":"2026-11-30T11:00:00Z","restoredTo":"2026-11-29T10:15:00Z"}
         """;
     ORDERS.shopOutbox(200, backlog);
 

@@ -77,7 +77,13 @@ class ProviderDiagnosticTest {
     assertThat(finding.message()).contains(operator);
     assertThat(finding.fix())
         .containsSubsequence(
-            "If a restore", "reconcile --finish-restore", "Otherwise", "notifications resume");
+            "If a restore",
+            "restore FILE --continue",
+            "one server",
+            "reconcile --finish-restore",
+            "own database servers",
+            "Otherwise",
+            "notifications resume");
   }
 
   @Test

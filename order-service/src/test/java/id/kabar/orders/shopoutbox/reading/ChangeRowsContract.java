@@ -832,10 +832,12 @@ abstract class ChangeRowsContract {
 
     api.post("/shop-outbox/accept-restore", "", Shop.operator());
     assertThat(view().hasNonNull("acceptedAt")).isTrue();
+    orders.execute("update outbox_audit set selected = '2025-01-01T00:00Z'");
     backUp();
     restore();
     drain();
     assertThat(view().hasNonNull("acceptedAt")).as("that was an earlier restore").isFalse();
+    assertThat(view().path("restoredTo").asString("")).isGreaterThan("2026");
     assertThat(view().hasNonNull("unchecked")).isFalse();
     assertThat(appliedRows.server().tableHasAllReports()).isTrue();
   }
@@ -852,7 +854,7 @@ abstract class ChangeRowsContract {
     drain();
     assertThat(restoreDiagnostic.run().toString())
         .containsSubsequence(
-            "pause --reason restore", "report that period again", "--finish-restore");
+            "pause --reason restore", "report that period again", "--finish-restore", "--continue");
   }
 
   @ParameterizedTest

@@ -70,7 +70,8 @@ class ReconcileTest {
     String rest = REPORT.formatted("OK", Instant.EPOCH, true, 0).substring(1);
     try (var deployment = new FakeDeployment("{\"shopOutbox\":{\"unchecked\":{}}," + rest)) {
       assertThat(deployment.kabar("reconcile").toString())
-          .containsSubsequence("pause --reason restore", "period again", "--finish-restore");
+          .containsSubsequence(
+              "pause --reason restore", "period again", "--finish-restore", "--continue");
     }
   }
 

@@ -28,14 +28,18 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ResourceLock(Resources.SYSTEM_OUT)
+@ResourceLock(Resources.SYSTEM_ERR)
 class RestoreRecoveryTest {
 
   private static final String OWN = "the restore of 2026-12-02T00:00:00Z";
   private static final String KEEPS_ALL = "'keepsChanges':true,'keepsOutcomes':true";
   private static final String UNCHECKED =
       "'unchecked':{'from':'2026-12-01T00:00:00Z','to':'2026-12-02T00:00:00Z'}";
+  private static final String UNREAD = "{'firstId':3,'lastId':3}";
+  private static final String UNREADABLE = "null,'problem':'Connection refused.'";
   private static final String DECLARE = "/provider/declare-restore";
   private static final String ACCEPT = "/shop-outbox/accept-restore";
   private static final String RESUME = "/provider/resume";
@@ -45,8 +49,10 @@ class RestoreRecoveryTest {
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final PrintStream standardOutput = System.out;
+  private final PrintStream standardError = System.err;
   private HttpServer services;
   private volatile String shop = KEEPS_ALL;
+  private volatile boolean paused = true;
   private volatile String pausedBy = OWN;
   private volatile String pauseReason = "a reason";
   private volatile String ledger = "'verified':true,'lastRewindAt':'" + Instant.now() + "'";
@@ -64,11 +70,13 @@ class RestoreRecoveryTest {
     services.createContext("/", this::respond);
     services.start();
     System.setOut(new PrintStream(output, true, UTF_8));
+    System.setErr(System.out);
   }
 
   @AfterEach
   void stop() {
     System.setOut(standardOutput);
+    System.setErr(standardError);
     services.stop(0);
   }
 
@@ -160,7 +168,7 @@ class RestoreRecoveryTest {
 
     assertThat(finish("no")).isFalse();
     assertThat(steps).containsExactly("question");
-    assertThat(output.toString(UTF_8)).contains("repeat support's address corrections");
+    assertThat(output.toString(UTF_8)).contains("redo support's address corrections");
 
     assertThat(finish("yes")).isTrue();
     assertThat(steps).containsExactly("question", "question", "/provider/resume", "backup");
@@ -187,7 +195,7 @@ class RestoreRecoveryTest {
     shop = UNCHECKED;
     backlog.addAll(
         List.of(
-            "null",
+            UNREADABLE,
             "{'firstId':3,'lastId':9}",
             "{'firstId':9,'lastId':12}",
             "{'firstId':10,'lastId':15}"));
@@ -209,10 +217,7 @@ class RestoreRecoveryTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      value = {"{'firstId':3,'lastId':3}", "null"})
+  @ValueSource(strings = {UNREAD, UNREADABLE})
   void rowsThatStayUnreadKeepThePause(String rows) {
     shop = UNCHECKED;
     unread = rows;
@@ -221,6 +226,55 @@ class RestoreRecoveryTest {
     assertThat(finish("yes", "yes")).isFalse();
 
     assertThat(steps).containsExactly("question", "question");
+  }
+
+  @Test
+  void yesWaitsForUnreadRowsEvenIfNothingIsDeclared() {
+    shop = UNCHECKED;
+    ledger = "'verified':true";
+    backlog.addAll(List.of(UNREAD, "{}"));
+
+    assertThat(finish("yes", "yes")).isTrue();
+
+    assertThat(steps)
+        .containsExactly("question", "question", "poll", "poll", ACCEPT, RESUME, "backup");
+  }
+
+  @Test
+  void serviceThatDoesNotShowUnreadRowsFailsAtTheFirstPoll() {
+    shop = UNCHECKED;
+    backlog.addAll(List.of("null", "{}"));
+
+    assertThat(finish("yes", "yes")).isFalse();
+
+    assertThat(steps).containsExactly("question", "question", "poll");
+    assertThat(output.toString(UTF_8)).contains("older than 0.14.0");
+  }
+
+  @Test
+  void namesThePauseCommandBeforeTheShopRepeatsAnything() {
+    shop = UNCHECKED;
+    paused = false;
+
+    assertThat(finish("yes", "later")).isTrue();
+
+    assertThat(output.toString(UTF_8))
+        .containsSubsequence(
+            "Sending is not paused", "pause --reason restore", "report again", "all of them");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "21, true", "40, true"})
+  void withoutAPeriodOnlyARewindSinceTheBackupIsDeclared(int backupDays, boolean declared) {
+    Instant now = Instant.now();
+    shop =
+        "'acceptedAt':'2026-12-02T01:00:01Z','restoredTo':'%s'"
+            .formatted(now.minus(Duration.ofDays(backupDays)));
+    ledger = "'verified':true,'lastRewindAt':'%s'".formatted(now.minus(Duration.ofDays(20)));
+
+    assertThat(finish("yes", "yes")).isTrue();
+
+    assertThat(steps.contains(DECLARE)).isEqualTo(declared);
   }
 
   @ParameterizedTest
@@ -263,17 +317,62 @@ class RestoreRecoveryTest {
     assertThat(steps).containsExactly("question", "question", DECLARE, RESUME, "backup");
   }
 
+  @Test
+  void scriptKeepsThePauseWhileRowsAreUnreadUnlessNothingWasRepeated() {
+    shop = UNCHECKED;
+    unread = UNREAD;
+    timeout = Duration.ZERO;
+
+    assertThat(finishScript(false)).isFalse();
+    assertThat(steps).isEmpty();
+    assertThat(output.toString(UTF_8)).contains("has not read all rows");
+
+    assertThat(finishScript(true)).isTrue();
+    assertThat(steps).containsExactly(RESUME, "backup");
+  }
+
+  @Test
+  void scriptWaitsAndDeclaresIfTheOperatorHasPausedAgainAfterAcceptingThePeriod() {
+    shop = KEEPS_ALL + ",'acceptedAt':'2026-12-02T00:59:59Z'";
+    pausedBy = "dewi";
+    pauseReason = "restore";
+    backlog.addAll(List.of(UNREAD, "{}"));
+
+    assertThat(finishScript(false)).isTrue();
+
+    assertThat(steps).containsExactly("poll", "poll", DECLARE, RESUME, "backup");
+  }
+
+  @Test
+  void scriptDeclaresNothingForAPauseThatTheBackupHad() {
+    pausedBy = "dewi";
+
+    assertThat(finishScript(false)).isTrue();
+
+    assertThat(steps).containsExactly("backup");
+  }
+
+  @Test
+  void scriptFinishesWithoutADeclarationAfterAManualResume() {
+    shop = UNCHECKED;
+    paused = false;
+
+    assertThat(finishScript(false)).isTrue();
+
+    assertThat(steps).containsExactly(DECLARE, "backup");
+    assertThat(output.toString(UTF_8))
+        .contains("was not declared again", "Only while paused.")
+        .doesNotContain("Declared the restore again");
+  }
+
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      value = {"{} | true", "{'firstId':3,'lastId':3} | false"})
-  void scriptIsAskedNothingAcceptsNoPeriodAndAlwaysResumes(String rows, boolean succeeds) {
+  @ValueSource(strings = {"{}", UNREADABLE})
+  void scriptAcceptsNoPeriodAndResumesEvenIfTheTableIsUnreadable(String rows) {
     shop = UNCHECKED;
     unread = rows;
     timeout = Duration.ZERO;
 
-    assertThat(finishScript(false)).isEqualTo(succeeds);
+    assertThat(finishScript(false)).isTrue();
 
     assertThat(steps).containsExactly(DECLARE, RESUME, "backup");
     assertThat(output.toString(UTF_8))
@@ -304,12 +403,12 @@ class RestoreRecoveryTest {
 
   @ParameterizedTest
   @CsvSource({"dewi", "the restore of 2026-12-01T00:00:00Z"})
-  void keepsThePauseOfAnOperatorOrOfAnEarlierRestore(String operator) {
+  void asksUnderThePauseOfAnOperatorOrOfAnEarlierRestoreAndKeepsIt(String operator) {
     pausedBy = operator;
 
-    assertThat(finish()).isTrue();
+    assertThat(finish("yes")).isTrue();
 
-    assertThat(steps).containsExactly("backup");
+    assertThat(steps).containsExactly("question", DECLARE, "backup");
     assertThat(output.toString(UTF_8)).contains("Sending is paused by " + operator);
   }
 
@@ -351,8 +450,9 @@ class RestoreRecoveryTest {
     String json =
         switch (path) {
           case "/provider" ->
-              "{'manual':'PAUSED','since':'2026-12-02T01:00:00Z','manualBy':'%s','manualReason':'%s'}"
-                  .formatted(pausedBy, pauseReason);
+              "{'manual':'%s','since':'2026-12-02T01:00:00Z','manualBy':'%s','manualReason':'%s'}"
+                  .formatted(paused ? "PAUSED" : "AUTOMATIC", pausedBy, pauseReason);
+          case DECLARE -> paused ? "{}" : "{'detail':'Only while paused.'}";
           case "/dead-letters/causes" ->
               emailsRemain
                   ? "{'BOUNCED':{'OPEN':2,'RESOLVED':5},'NOT_SENT_BY_PROVIDER':{'OPEN':1}}"
@@ -367,7 +467,7 @@ class RestoreRecoveryTest {
           default -> "{}";
         };
     try (exchange) {
-      exchange.sendResponseHeaders(200, 0);
+      exchange.sendResponseHeaders(path.equals(DECLARE) && !paused ? 409 : 200, 0);
       exchange.getResponseBody().write(json.replace('\'', '"').getBytes(UTF_8));
     }
   }
