@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param failingTasks that instance's periodic tasks that keep failing; only for alerts
  * @param unread null if it is unknown which rows order-service has read
  * @param acceptedAt when an operator accepted the period of the latest restore
+ * @param restoredTo the time to which the latest restore of the last 30 days went back
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ShopOutbox(
@@ -39,7 +40,8 @@ public record ShopOutbox(
     @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) @Schema(hidden = true)
         @Nullable List<String> failingTasks,
     @Nullable Unread unread,
-    @Nullable Instant acceptedAt) {
+    @Nullable Instant acceptedAt,
+    @Nullable Instant restoredTo) {
 
   /** The range of the ids of the waiting rows that order-service has not read; null if none. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -64,6 +66,6 @@ public record ShopOutbox(
   public static ShopOutbox unreadable(String problem) {
     return new ShopOutbox(
         true, problem, 0, null, false, 0, null, List.of(), null, false, false, null, null, null,
-        null);
+        null, null);
   }
 }

@@ -37,7 +37,7 @@ public record SendingStatus(
 
   /** What ends a pause. */
   public static final String HOW_TO_RESUME =
-      "If a restore has paused it, run `kabar reconcile --finish-restore`. Otherwise run `kabar notifications resume --reason TEXT`.";
+      "If a restore has paused it, run `kabar restore FILE --continue` on one server, or `kabar reconcile --finish-restore` on your own database servers. Otherwise run `kabar notifications resume --reason TEXT`.";
 
   static final SendingStatus ACTIVE =
       new SendingStatus(

@@ -73,7 +73,7 @@ class FailureConditionsTest {
                 ? ShopOutbox.unreadable("connection refused")
                 : new ShopOutbox(
                     true, null, 0, null, false, rows, 5L, List.of(), null, true, true, null, null,
-                    null, null));
+                    null, null, null));
 
     assertThat(
             conditions.ofReports(

@@ -90,6 +90,16 @@ final class RecoverySql {
 
   static final String RESTORED_AT = "select max(at) from outbox_audit where action = 'restore'";
 
+  /** An older restore says nothing about a failover since, which leaves no record. */
+  static final String RESTORED_TO =
+      """
+      select cast(selected as timestamptz)
+      from outbox_audit
+      where action = 'restore' and at > now() - interval '30 days'
+      order by at desc
+      limit 1
+      """;
+
   static final String ACCEPTED_AT =
       "select max(at) from outbox_audit where action = 'accept-restore' and at > (%s)"
           .formatted(RESTORED_AT);

@@ -141,6 +141,11 @@ public class RecoveryState {
     return time(RecoverySql.RESTORED_AT);
   }
 
+  /** The time to which the latest restore of the last 30 days went back. */
+  public Optional<Instant> restoredTo() {
+    return time(RecoverySql.RESTORED_TO);
+  }
+
   /** When an operator accepted the period that the latest restore had left unchecked. */
   public Optional<Instant> acceptedAt() {
     return time(RecoverySql.ACCEPTED_AT);

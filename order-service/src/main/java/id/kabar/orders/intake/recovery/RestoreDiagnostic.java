@@ -31,7 +31,7 @@ record RestoreDiagnostic(RecoveryState state) implements Diagnostic {
                         + " to "
                         + period.to()
                         + " that Kabar cannot check, such as those over HTTP.",
-                    "Unless sending is paused, run `kabar notifications pause --reason restore`. Only then have the shop report that period again, and run `kabar reconcile --finish-restore`."))
+                    "Unless sending is paused, run `kabar notifications pause --reason restore`. Only then have the shop report that period again, and run `kabar reconcile --finish-restore`. If a restore on one server has paused sending, finish with `kabar restore FILE --continue` instead."))
         .toList();
   }
 }

@@ -39,7 +39,9 @@ record BacklogView(
     @Schema(description = "The ids of the waiting rows that Kabar has not read; null if unknown")
         ShopOutbox.@Nullable Unread unread,
     @Schema(description = "When an operator accepted the period of the latest restore")
-        @Nullable Instant acceptedAt) {
+        @Nullable Instant acceptedAt,
+    @Schema(description = "The time to which the latest restore of the last 30 days went back")
+        @Nullable Instant restoredTo) {
 
   @Schema(name = "ShopOutboxRow")
   record Row(
@@ -76,7 +78,8 @@ record BacklogView(
       @Nullable UncheckedPeriod unchecked,
       boolean keepsOutcomes,
       List<String> failingTasks,
-      @Nullable Instant acceptedAt) {
+      @Nullable Instant acceptedAt,
+      @Nullable Instant restoredTo) {
     return new BacklogView(
         enabled,
         backlog.problem(),
@@ -92,7 +95,8 @@ record BacklogView(
         keepsOutcomes && backlog.problem() == null,
         failingTasks,
         backlog.unread(),
-        acceptedAt);
+        acceptedAt,
+        restoredTo);
   }
 
   private static @Nullable Long seconds(@Nullable Duration age) {

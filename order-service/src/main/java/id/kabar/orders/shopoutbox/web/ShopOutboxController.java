@@ -78,7 +78,8 @@ class ShopOutboxController {
         recovery.unchecked().orElse(null),
         outbox.keepsOutcomes(),
         tasks.failing(),
-        recovery.acceptedAt().orElse(null));
+        recovery.acceptedAt().orElse(null),
+        recovery.restoredTo().orElse(null));
   }
 
   private List<BacklogView.Row> oldestRows() {

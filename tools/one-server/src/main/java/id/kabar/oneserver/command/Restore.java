@@ -110,9 +110,10 @@ public final class Restore implements Callable<Integer> {
     if (recovered && held) {
       recovery.printFirstSteps();
     } else if (!held && confirmed && (recovered || forced)) {
-      boolean read = recovery.finishWithoutAsking(nothingRepeated, backUp);
-      restore.end();
-      return recovered && read ? 0 : 1;
+      if (recovery.finishWithoutAsking(nothingRepeated, backUp)) {
+        restore.end();
+        return recovered ? 0 : 1;
+      }
     } else if (!held && recovered && recovery.finish(Restore::ask, backUp)) {
       restore.end();
       return 0;
@@ -124,8 +125,9 @@ public final class Restore implements Callable<Integer> {
         nothingRepeated ? " --nothing-repeated" : "");
     if (!recovered) {
       Terminal.caution(
-          "If the shop's database is gone, first remove ORDERS_SHOP_OUTBOX_URL from the settings. With --yes --continue, sending resumes even if recovery has not finished.");
-    } else if (confirmed && !nothingRepeated) {
+          "If the shop's database is gone, first remove ORDERS_SHOP_OUTBOX_URL from the settings. With --yes --continue, sending resumes even if recovery has not finished, unless rows of a readable table are unread.");
+    }
+    if (confirmed && !nothingRepeated) {
       Terminal.caution("If the shop has repeated no report, add --nothing-repeated.");
     }
     return recovered && held ? 0 : 1;

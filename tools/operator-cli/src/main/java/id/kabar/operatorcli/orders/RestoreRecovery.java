@@ -37,8 +37,8 @@ public record RestoreRecovery(
   /** docs/operations/backup-and-failover.md has the same list. */
   static final String STEPS =
       """
-      1. First repeat support's address corrections that are newer than the backup, then the erasures and discards. Use their original options, such as `--former-only`. Skip those that Kabar has recovered from the shop's table.
-      2. Have the shop report again what happened in the unchecked period, while sending is paused. The shop must use the corrected addresses and the original times, and omit erased customers. Then repeat the erasures since the backup. If sending has already resumed, begin with `./kabar notifications pause --reason restore`, and end with `./kabar reconcile --finish-restore`.
+      1. First redo support's address corrections that are newer than the backup, then the erasures and discards. Use their original options, such as `--former-only`. Skip those that Kabar has recovered from the shop's table.
+      2. Have the shop report again what happened in the unchecked period, while sending is paused. The shop must use the corrected addresses and the original times, and omit erased customers. Then redo the erasures since the backup. If sending has already resumed, begin with `./kabar notifications pause --reason restore`, and end with `./kabar reconcile --finish-restore`.
       3. Resolve what `./kabar emails --attention` lists, including bounces. Search the provider's log for each email that may have arrived; `./kabar dead-letters list --state OPEN` shows its id and Message-ID. If it is there, run `./kabar dead-letters arrived ID...`. If it is missing and was rejected before the restore, correct its address with `./kabar order NUMBER --resend --correct-address --to ADDRESS --reason TEXT`, or discard it. For the other missing emails, run `./kabar dead-letters replay ID... --force --reason TEXT`. To select all of the shop's copies, which go to your `copy-to` addresses, pass `--copies` instead of ids. Before you resend a bounced email, ask the customer whether a resend has already arrived.
       4. Retry or dismiss the failed rows that `./kabar shop-outbox` lists.
       5. Run `./kabar doctor --strict`. On a new machine, set up TLS and the backup schedule again.
@@ -48,11 +48,11 @@ public record RestoreRecovery(
       """
         yes    It has repeated all of them. Kabar waits until it has read them, and resumes.%s
         later  It has repeated nothing so far, but it will. Kabar resumes, and doctor keeps naming the period.
-        never  It has repeated nothing so far, and it will not, as after a move. Kabar resumes.
+        never  It has repeated nothing so far, and it will not, or it had nothing to repeat. Kabar resumes.
       Any other answer, as after a partial repeat, keeps the pause.\
       """;
 
-  /** If Kabar names no period, the shop's repeats are assumed to be no older than this. */
+  /** Without a record of the restore, the shop's repeats are assumed to be no older than this. */
   private static final Duration UNNAMED_PERIOD = Duration.ofDays(30);
 
   /** Prints what was recovered and what was not, and returns whether recovery is complete. */
@@ -134,7 +134,7 @@ public record RestoreRecovery(
   }
 
   private boolean hadUncheckedPeriod(JsonNode shop) {
-    if (!shop.isObject() || shop.hasNonNull("problem") || shop.hasNonNull("unchecked")) {
+    if (!isReadable(shop) || shop.hasNonNull("unchecked")) {
       return true; // or order-service cannot tell
     }
     JsonNode sending = sending();
@@ -158,13 +158,14 @@ public record RestoreRecovery(
     JsonNode shop = shop();
     if (!keptAll(shop)) {
       printStep(1);
-      String prompt = "Use another terminal. Type yes when nothing is left to repeat: ";
+      String prompt =
+          "Use another terminal. Type yes when no correction, erasure or discard is left to redo: ";
       if (!operator.apply(prompt).equals("yes")) {
         return false;
       }
     }
     // A failover leaves no period, but its operator pauses so that the shop can repeat reports.
-    boolean asks = hadUncheckedPeriod(shop) || (isPausedForRestore(sending()) && ledgerLostData());
+    boolean asks = hadUncheckedPeriod(shop) || (isPausedByOperator(sending()) && ledgerLostData());
     if (asks && !settlePeriod(operator)) {
       return false;
     }
@@ -175,6 +176,10 @@ public record RestoreRecovery(
 
   /** Returns whether sending may resume. */
   private boolean settlePeriod(UnaryOperator<String> operator) {
+    if (!isPaused(sending())) {
+      Terminal.caution(
+          "Sending is not paused. Before the shop repeats anything, run `./kabar notifications pause --reason restore` in another terminal.");
+    }
     printStep(2);
     Terminal.info(
         ANSWERS, ledgerLostData() ? " The waiting emails then count as possibly sent." : "");
@@ -182,11 +187,13 @@ public record RestoreRecovery(
     if (!List.of("yes", "later", "never").contains(answer)) {
       return false;
     }
-    if (answer.equals("yes") && ledgerLostData()) {
+    if (answer.equals("yes")) {
       if (!awaitRows()) {
         return false;
       }
-      declareAgain();
+      if (ledgerLostData()) {
+        requireDeclared(declareAgain());
+      }
     }
     if (!answer.equals("later") && shop().hasNonNull("unchecked")) {
       orders.post("/shop-outbox/accept-restore", null);
@@ -195,29 +202,35 @@ public record RestoreRecovery(
   }
 
   /**
-   * For a script, which accepts no period, and relies on sending to resume in any case. Returns
-   * false if Kabar had not read all repeated rows by then.
+   * For a script, which accepts no period, and relies on sending to resume even if the shop's table
+   * is unreadable. Returns false if the pause stays, because rows of a readable table are unread.
    */
   public boolean finishWithoutAsking(boolean nothingRepeated, Runnable backUp) {
-    boolean keptAll = keptAll(shop());
-    boolean read = true;
-    if (!nothingRepeated && hadUncheckedPeriod() && ledgerLostData()) {
-      read = awaitRows();
-      declareAgain();
+    JsonNode shop = shop();
+    boolean keptAll = keptAll(shop);
+    if (!nothingRepeated && (hadUncheckedPeriod(shop) || isPausedForRestore(sending()))) {
+      if (isPaused(sending()) && !awaitRows() && (isReadable(shop) || isReadable(shop()))) {
+        return false;
+      }
+      if (ledgerLostData()) {
+        declareUnlessRejected();
+      }
     }
     resume(backUp);
     if (!keptAll) {
       printStep(1);
     }
     printLastSteps();
-    return read;
+    return true;
   }
 
   /** A ledger that has every record of the period recognizes the repeats without a declaration. */
   private boolean ledgerLostData() {
     JsonNode report = notifications.get("/reconciliation");
     Instant from =
-        time(report.at("/shopOutbox/unchecked/from")).orElse(Instant.now().minus(UNNAMED_PERIOD));
+        time(report.at("/shopOutbox/unchecked/from"))
+            .or(() -> time(report.at("/shopOutbox/restoredTo")))
+            .orElse(Instant.now().minus(UNNAMED_PERIOD));
     return !report.at("/ledger/verified").asBoolean(false)
         || time(report.at("/ledger/lastRewindAt")).filter(from::isBefore).isPresent();
   }
@@ -235,6 +248,10 @@ public record RestoreRecovery(
         if (!unread.hasNonNull("firstId") || unread.get("firstId").asLong() > last) {
           return true;
         }
+      } else if (isReadable(shop)) {
+        Terminal.error(
+            "Kabar cannot tell which rows it has read, because order-service or notification-service is older than 0.14.0. Upgrade all of their instances.");
+        return false;
       }
       if (System.nanoTime() - deadline > 0) {
         Terminal.error(
@@ -247,8 +264,24 @@ public record RestoreRecovery(
   }
 
   /** A repeated report without its original time looks new, so the first declaration misses it. */
-  private void declareAgain() {
-    notifications.post("/provider/declare-restore", null);
+  private ServiceClient.Response declareAgain() {
+    return notifications.call("POST", "/provider/declare-restore", null);
+  }
+
+  /** The service rejects a declaration after an operator has resumed sending. */
+  private void declareUnlessRejected() {
+    ServiceClient.Response response = declareAgain();
+    if (response.status() == 409) {
+      Terminal.caution(
+          "The restore was not declared again, so a repeated report could cause a second email. %s",
+          text(response.json(), "detail"));
+    } else {
+      requireDeclared(response);
+    }
+  }
+
+  private static void requireDeclared(ServiceClient.Response response) {
+    response.orFail();
     Terminal.good("Declared the restore again, so the waiting emails count as possibly sent.");
   }
 
@@ -283,8 +316,12 @@ public record RestoreRecovery(
   }
 
   private boolean isOwnPause(JsonNode sending) {
-    return isPausedForRestore(sending)
-        || (isPaused(sending) && text(sending, "manualBy").startsWith(pausedBy));
+    return isPausedForRestore(sending) || (isPaused(sending) && !isPausedByOperator(sending));
+  }
+
+  /** Or by an earlier restore. */
+  private boolean isPausedByOperator(JsonNode sending) {
+    return isPaused(sending) && !text(sending, "manualBy").startsWith(pausedBy);
   }
 
   private static boolean isPausedForRestore(JsonNode sending) {
@@ -293,6 +330,10 @@ public record RestoreRecovery(
 
   private static boolean isPaused(JsonNode sending) {
     return text(sending, "manual").equals("PAUSED");
+  }
+
+  private static boolean isReadable(JsonNode shop) {
+    return shop.isObject() && !shop.hasNonNull("problem");
   }
 
   private JsonNode sending() {

@@ -26,7 +26,7 @@ record ShopBacklog(JsonNode json) {
         && !json.hasNonNull("problem")) { // or the table may yet have them
       faults.add(
           uncheckedPeriod()
-              + " Unless sending is paused, run `kabar notifications pause --reason restore`. Only then have the shop report that period again, and run `kabar reconcile --finish-restore`.");
+              + " Unless sending is paused, run `kabar notifications pause --reason restore`. Only then have the shop report that period again, and run `kabar reconcile --finish-restore`. If a restore on one server has paused sending, finish with `kabar restore FILE --continue` instead.");
     }
     if (json.isNull()) {
       faults.add(
