@@ -9,8 +9,6 @@ import id.kabar.operatorcli.output.Terminal;
 import id.kabar.serviceclient.Programs;
 import java.io.Console;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
