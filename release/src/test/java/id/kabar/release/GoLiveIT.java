@@ -102,9 +102,13 @@ class GoLiveIT extends ServerWithShop {
             .mapToObj("ORDER-%03d"::formatted)
             .toList();
     orders.addAll(batch);
-    String row =
-        "('payment', '{\"orderNumber\": \"%s\", \"customerEmail\": \"%s\", \"totalAmount\": 1500}')";
-    List<String> rows = batch.stream().map(order -> row.formatted(order, MAILBOX)).toList();
+    List<String> rows =
+        batch.stream()
+            .map(
+                order ->
+                    "('payment', '{\"orderNumber\": \"%s\", \"customerEmail\": \"%s\", \"totalAmount\": 1500}')"
+                        .formatted(order, MAILBOX))
+            .toList();
     database.execute(
         "shop", "insert into kabar_outbox (type, payload) values " + String.join(", ", rows));
     eventually()

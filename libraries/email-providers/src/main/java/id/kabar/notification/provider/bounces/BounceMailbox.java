@@ -156,7 +156,7 @@ public class BounceMailbox {
       String summary =
           Objects.requireNonNull(server)
               .linkFailure()
-              .map("The server is unreachable: %s."::formatted)
+              .map(cause -> "The server is unreachable: " + cause + ".")
               .orElse(summaryOf(e));
       throw new Unreadable(summary, e, reached);
     }
