@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param ofCalls from {@code failed_call}. Only these identify the reply to a private email, whose
  *     stored text lacks that email's words.
  * @param ofStoredText for replies without a signature in that table, which stores none for a reply
- *     that names its cause, as in 0.8.0
+ *     that names its cause
  */
 public record SuspendingReply(Set<Signature> ofCalls, Signature ofStoredText) {
 

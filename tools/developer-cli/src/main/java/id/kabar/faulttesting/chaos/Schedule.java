@@ -79,9 +79,9 @@ final class Schedule {
   /** Groups of faults of all kinds; each is over before the next begins. */
   static List<List<Injection>> of(long seed, Duration length) {
     Random random = new Random(seed);
-    // A separate generator, so that a seed keeps the other faults that it had in 0.1.0.
+    // Separate generators, so that storage and shop faults do not change a seed's other faults.
     RandomGenerator storage = new SplittableRandom(seed);
-    RandomGenerator shop = new SplittableRandom(~seed); // likewise, for those of 0.2.0
+    RandomGenerator shop = new SplittableRandom(~seed);
     List<List<Injection>> groups = new ArrayList<>();
     Duration at = WARM_UP;
     while (at.compareTo(length) < 0) {
