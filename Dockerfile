@@ -76,7 +76,7 @@ LABEL org.opencontainers.image.version="$VERSION" \
 HEALTHCHECK --interval=10s --timeout=30s --retries=6 --start-period=600s --start-interval=3s \
   CMD ["java", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-XX:TieredStopAtLevel=1", "-Xmx8m", "HealthCheck"]
 
-# Writes each service's JVM options and, if AOT_TRAINING selects one, its AOT cache: docs/guides/run-kabar.md#images
+# Writes each service's JVM options and, if AOT_TRAINING selects one, its AOT cache: docs/reference/containers.md#aot-caches
 FROM eclipse-temurin:25-jre AS training
 ARG AOT_TRAINING=none
 # In seconds

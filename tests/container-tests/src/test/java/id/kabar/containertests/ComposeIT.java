@@ -327,7 +327,7 @@ class ComposeIT {
 
   @Test
   void guideNamesOneRelayToKill() {
-    String name = Checkout.lineOf("docs/guides/run-kabar.md", "docker kill ").split(" ", -1)[2];
+    String name = Checkout.lineOf("docs/reference/containers.md", "docker kill ").split(" ", -1)[2];
 
     assertThat(stack.containers()).containsOnlyOnce(name.replaceFirst("^kabar", stack.project()));
   }

@@ -129,7 +129,7 @@ class KindScriptsTest {
   void guideKillsOneRelay() {
     succeeded(UP);
 
-    succeeded(Checkout.lineOf("docs/guides/run-kabar.md", "docker exec kabar-control-plane"));
+    succeeded(Checkout.lineOf("docs/reference/containers.md", "docker exec kabar-control-plane"));
 
     assertThat(cluster.stateOf("outbox-relay").ends()).containsExactly("SIGKILL");
   }
