@@ -12,6 +12,7 @@ services:
       options: {max-size: 10m, max-file: "3"}
 
   database: &database
+    # A newer major version cannot open the existing volumes.
     image: postgres:18-alpine
     restart: unless-stopped
     security_opt: ["no-new-privileges:true"]
@@ -48,6 +49,7 @@ services:
     mem_limit: 384m
 
   kafka: # the image writes its configuration at startup and needs a writable root file system
+    # Not the latest line, so that a server can roll back: docs/decisions/why-two-kafka-versions.md
     image: apache/kafka:4.2.2
     restart: unless-stopped
     cap_drop: [ALL]

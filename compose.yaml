@@ -194,7 +194,8 @@ services:
 
   prometheus:
     extends: {file: compose.base.yaml, service: hardened}
-    image: prom/prometheus:v3.13.2
+    # The long-term support line: other lines get fixes for only six weeks.
+    image: prom/prometheus:v3.13.7
     profiles: [observe]
     volumes:
       - ./observe/prometheus.yaml:/etc/prometheus/prometheus.yml:ro
@@ -208,7 +209,7 @@ services:
 
   grafana:
     extends: {file: compose.base.yaml, service: hardened}
-    image: grafana/grafana:13.3.1
+    image: grafana/grafana:13.4.1
     profiles: [observe]
     environment: # anonymous read access, no outbound requests
       GF_AUTH_ANONYMOUS_ENABLED: "true"
