@@ -15,10 +15,10 @@ jobs:
     outputs:
       proofs: ${{ steps.list.outputs.proofs }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -47,10 +47,10 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -72,7 +72,7 @@ jobs:
           cd tools/developer-cli/target # Maven would not notice a renamed class
           ls surefire-reports/TEST-*.CopiedStackTest.xml failsafe-reports/TEST-*.KabarScriptIT.xml
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: macos-logs
           path: |

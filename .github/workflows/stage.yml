@@ -23,11 +23,11 @@ jobs:
     env:
       STAGE: ${{ inputs.stage }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the rolling upgrade builds the last release
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -45,7 +45,7 @@ jobs:
           "${root[@]}" git config --system --add safe.directory '*'
           "${root[@]}" .ci/run "$STAGE"
       - if: inputs.stage == 'release' && github.ref_type == 'tag' # for release.yml
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: release
           path: release/target/kabar*
@@ -54,7 +54,7 @@ jobs:
           overwrite: true # when the job is repeated
           retention-days: 7
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ env.ARTIFACT }}
           path: |
