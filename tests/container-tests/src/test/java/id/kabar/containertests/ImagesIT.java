@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class ImagesIT {
 
-  static final long LARGEST = 350_000_000;
+  private static final long LARGEST = 350_000_000;
 
   private static final Map<String, List<String>> FILES = new HashMap<>();
 

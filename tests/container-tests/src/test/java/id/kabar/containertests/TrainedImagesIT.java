@@ -19,6 +19,9 @@ class TrainedImagesIT {
 
   private static final String IMAGE = "kabar-test/trained";
 
+  /** The largest trained image has about 346 MB, and its size varies with the JDK's build. */
+  private static final long LARGEST = 370_000_000;
+
   @BeforeAll
   static void requireEngine() {
     Docker.requireEngine();
@@ -54,8 +57,7 @@ class TrainedImagesIT {
             .as("%s in the cache of this build:%n%s", usedClass, build.errors())
             .isNotEmpty();
       }
-      assertThat(Long.parseLong(Docker.inspect(IMAGE, "{{.Size}}")))
-          .isLessThanOrEqualTo(ImagesIT.LARGEST);
+      assertThat(Long.parseLong(Docker.inspect(IMAGE, "{{.Size}}"))).isLessThanOrEqualTo(LARGEST);
     } finally {
       Docker.run("image", "rm", IMAGE);
     }
