@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
 /** Tries each offered action as the support page does, for each row of the table of states. */
@@ -29,6 +31,8 @@ import tools.jackson.databind.JsonNode;
 class OfferedActionsIT extends RunningService {
 
   private static final String NEW_ADDRESS = "siti@neu.example";
+
+  @Autowired private TransactionTemplate transaction;
 
   private GivenRequestedEmail request;
   private UUID order;
@@ -119,12 +123,20 @@ class OfferedActionsIT extends RunningService {
   }
 
   private void store(StateRow row) {
+    transaction.executeWithoutResult(_ -> replaceWith(row));
+  }
+
+  private void replaceWith(StateRow row) {
     removeEmails();
     row.store(jdbc, email, order, EventTypes.requestedType(request.event.get("kind").asString()));
     jdbc.sql(
             """
             update dead_letter set payload = :event, dead_letter_partition = 0, dead_letter_offset = 0
             where event_id = :email;
+
+            -- The templates exist here, so the service would otherwise retry this email during the test.
+            update dead_letter set last_failed_at = now() + interval '1 hour'
+            where event_id = :email and reason = 'TEMPLATES_MISSING';
 
             insert into resend (event_id, order_id, at, operator, reason, recipient, original_id, redirected)
             select :email, :order, now() - interval '2 minutes', '', '', 'k***@kerja.example', :original, true
