@@ -27,7 +27,7 @@ class MarkingFailureIT {
       textBlock =
           """
           revoke delete on outbox_event from outbox_relay   | grant delete on outbox_event to outbox_relay   | permission denied
-          create trigger disk_is_full before insert on outbox_archive for each row execute function disk_full() | create or replace function disk_full() returns trigger language plpgsql as $$ begin return new; end $$ | No space left
+          create trigger disk_is_full before insert on outbox_archive for each row execute function disk_full() | create or replace function disk_full() returns trigger language plpgsql as $$ begin return new; end $$ | SQL state 53100
           """)
   void relayThatCannotMarkEventsStopsPublishingAndReportsWhy(
       String breaks, String fixes, String reason) {

@@ -95,11 +95,15 @@ class ReconciliationIT extends SeveralInstances {
     command("pause");
     Entry waiting = delivered();
     awaitBalance(Map.of("queued", 1));
-    operator.post("/provider/declare-restore", null);
-    command("resume");
+    try {
+      operator.post("/provider/declare-restore", null);
+      command("resume");
 
-    awaitBalance(Map.of("expected", 1, "deadLetters", 1));
-    assertThat(PROVIDER.callsFor(waiting.id)).isZero();
+      awaitBalance(Map.of("expected", 1, "deadLetters", 1));
+      assertThat(PROVIDER.callsFor(waiting.id)).isZero();
+    } finally { // it would also cover the other tests' payments, whose time is fixed
+      jdbc.sql("update ledger_checkpoint set restore_declared_at = null").update();
+    }
   }
 
   @Test
