@@ -106,12 +106,14 @@ public class ShopOutbox implements FailedRows {
      * A trigger can make one statement fail with any of these kinds, and may quote a row. That is
      * an outage only if the whole table is unreadable.
      */
-    private Unavailable(Fault fault, BooleanSupplier unreadable) {
+    private Unavailable(Fault fault, List<SQLException> causes, BooleanSupplier unreadable) {
       super(fault.toString());
       this.summary =
           switch (fault.kind()) {
             case FAILING, TABLE_MISSING ->
-                "A statement on kabar_outbox failed; the log of the shop's database has the error";
+                "A statement on kabar_outbox, or its trigger, failed with SQL state "
+                    + (causes.isEmpty() ? "unknown" : causes.getLast().getSQLState())
+                    + "; the log of the shop's database has the message";
             default -> fault.cause();
           };
       this.outage =
@@ -328,7 +330,8 @@ public class ShopOutbox implements FailedRows {
     try {
       return spare.use(work);
     } catch (DataAccessException failure) {
-      throw new Unavailable(Fault.of(failure), () -> backlog().problem() != null);
+      throw new Unavailable(
+          Fault.of(failure), Fault.sqlCauses(failure), () -> backlog().problem() != null);
     } finally {
       connections.release();
     }

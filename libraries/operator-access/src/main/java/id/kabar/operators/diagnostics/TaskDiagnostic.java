@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 public record TaskDiagnostic(Supplier<List<String>> failing) implements Diagnostic {
 
   private static final String FIX =
-      "Fix that cause; the service's log has the first failure. The task's next successful run clears this finding.";
+      "Fix that cause. The task's next successful run clears this finding.";
 
   @Override
   public String name() {

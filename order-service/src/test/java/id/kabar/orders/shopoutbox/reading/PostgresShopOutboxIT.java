@@ -153,7 +153,12 @@ class PostgresShopOutboxIT extends LostKeyContract {
         """);
     try {
       assertThatThrownBy(outcomes::write)
-          .isInstanceOfSatisfying(KnownFailure.class, it -> assertThat(it.isOutage()).isFalse());
+          .isInstanceOfSatisfying(
+              KnownFailure.class,
+              it -> {
+                assertThat(it.isOutage()).isFalse();
+                assertThat(it.summary()).contains("SQL state 42P01").doesNotContain("dropped");
+              });
 
       shop.execute("alter table kabar_outbox rename status to renamed");
       assertThatThrownBy(outcomes::write)
