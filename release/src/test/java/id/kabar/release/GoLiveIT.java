@@ -60,7 +60,9 @@ class GoLiveIT extends ServerWithShop {
     try {
       sh("docker compose up -d --wait");
       assertThat(kabar("email test --to " + MAILBOX)).contains("The provider accepted the email");
-      assertThat(kabar("doctor")).contains("kabar_outbox is usable");
+      // The services create their topics shortly after they report healthy.
+      eventually()
+          .untilAsserted(() -> assertThat(kabar("doctor")).contains("kabar_outbox is usable"));
       sellDuringFaults();
       assertEveryEmailIsAccountedFor();
       assertCausesAreNamed();
