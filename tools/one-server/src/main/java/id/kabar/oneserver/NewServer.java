@@ -79,11 +79,19 @@ public final class NewServer {
   }
 
   /** The host link's variables of .env; none if no setting names localhost. */
-  private static Map<String, String> link(Map<String, String> settings) {
+  private Map<String, String> link(Map<String, String> settings) {
     Map<String, String> variables = new LinkedHashMap<>();
     for (Route route : Route.values()) {
       Optional<String> conflict = route.conflict(settings);
       Question.require(conflict.isEmpty(), conflict.orElse(""));
+      for (int port : route.ports(settings)) {
+        Question.require(
+            !List.of(addresses.orders(), addresses.operators(), addresses.webhooks())
+                .contains(port),
+            "Kabar itself would listen on localhost:"
+                + port
+                + ", so no other server can. Name that server's own port, or give Kabar other ports.");
+      }
       String ports = route.ports(settings).stream().map(Object::toString).collect(joining(","));
       if (!ports.isEmpty()) {
         variables.put(ServerFolder.PROFILES, HostLink.PROFILE);

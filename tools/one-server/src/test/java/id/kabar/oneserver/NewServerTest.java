@@ -26,6 +26,17 @@ class NewServerTest {
   @TempDir Path parent;
 
   @Test
+  void rejectsALinkedPortThatKabarPublishesOnTheHost() {
+    Path folder = parent.resolve("kabar");
+    var server = new NewServer(folder, ADDRESSES, Release.running());
+    var answers = Map.of(Question.SMTP_HOST, "localhost", Question.SMTP_PORT, "8080");
+
+    assertThatThrownBy(() -> server.write(answers, HOST))
+        .hasMessageContaining("Kabar itself would listen on localhost:8080");
+    assertThat(folder).doesNotExist();
+  }
+
+  @Test
   void storesOnlyTheHashOfTheShopsKeyAndKeepsSecretsFromOtherUsers() throws IOException {
     Path folder = parent.resolve("kabar");
     String key = write(folder);
