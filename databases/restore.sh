@@ -48,7 +48,7 @@ begin
   where datname = current_database() and application_name ~ '^(order-service|outbox-relay|notification-service)';
   if names is not null then
     raise exception 'Services are still connected: %', names
-      using hint = 'Stop them, and close the connections that a pooler keeps for them.';
+      using hint = 'Stop all of their instances, and close the connections that a pooler keeps for them.';
   end if;
 
   -- "cascade" would drop whatever depends on the service's objects, but the dump restores only those and their parts.

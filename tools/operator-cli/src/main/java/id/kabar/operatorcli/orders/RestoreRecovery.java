@@ -59,7 +59,8 @@ public record RestoreRecovery(
   public boolean await() {
     var watch = new ReconciliationWatch(notifications, "");
     Terminal.info(
-        "Waiting for recovery. %s", watch.report().at("/shopOutbox/problem").stringValue(""));
+        "Waiting for recovery, for at most %s s. All services must run; `./kabar doctor` shows what is missing. %s",
+        timeout.toSeconds(), watch.report().at("/shopOutbox/problem").stringValue(""));
     boolean complete = watch.awaitCaughtUp(timeout);
     JsonNode report = watch.report();
     var backlog = new ShopBacklog(report.path("shopOutbox"));

@@ -140,7 +140,8 @@ class RestoreRecoveryTest {
     assertThat(recovery().await()).isFalse();
 
     assertThat(output.toString(UTF_8))
-        .contains("Waiting for recovery. Connection refused.")
+        .contains(
+            "Waiting for recovery, for at most 0 s.", "`./kabar doctor`", "Connection refused.")
         .doesNotContain("Recovered");
   }
 
