@@ -268,7 +268,15 @@ class FailurePolicyIT extends ServiceWithShortTimeouts {
   void loginCheckSendsNoEmail() {
     assertThat(post("/provider/check", "{}").text())
         .contains("\"name\":\"http\"", "PRIMARY", "\"idempotencyKeys\":true");
-    assertThat(PROVIDER.calls()).isZero();
+    eventually()
+        .untilAsserted(() -> assertThat(PROVIDER.calls()).isEqualTo(callsForStoredEmails()));
+  }
+
+  /** An earlier test's email may still be retried. */
+  private int callsForStoredEmails() {
+    return jdbc.sql("select event_id from processed_event").query(UUID.class).list().stream()
+        .mapToInt(PROVIDER::callsFor)
+        .sum();
   }
 
   @Test
