@@ -86,8 +86,7 @@ public final class NewServer {
       Question.require(conflict.isEmpty(), conflict.orElse(""));
       for (int port : route.ports(settings)) {
         Question.require(
-            !List.of(addresses.orders(), addresses.operators(), addresses.webhooks())
-                .contains(port),
+            !addresses.ports().contains(port),
             "Kabar itself would listen on localhost:"
                 + port
                 + ", so no other server can. Name that server's own port, or give Kabar other ports.");
