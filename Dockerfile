@@ -1,7 +1,7 @@
 # One target per service: docker build --target order-service .
 # Requires only Docker, in a checkout and in the release archive, whose copy has its own defaults for these three arguments.
 
-ARG VERSION=0.14.0
+ARG VERSION=0.15.0
 ARG COMMIT=unknown
 ARG JARS_FROM=checkout
 

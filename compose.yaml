@@ -51,7 +51,7 @@ services:
 
   email-stub:
     extends: {file: compose.base.yaml, service: hardened}
-    image: kabar/email-stub:0.14.0
+    image: kabar/email-stub:0.15.0
     pull_policy: never # anyone could publish an image of this name
     build: {context: ., target: email-stub, args: [COMMIT]}
     environment:
@@ -63,7 +63,7 @@ services:
 
   order-service:
     extends: {file: compose.base.yaml, service: order-service}
-    image: kabar/order-service:0.14.0
+    image: kabar/order-service:0.15.0
     pull_policy: never
     build: {context: ., target: order-service, args: [COMMIT, AOT_TRAINING]}
     environment:
@@ -91,7 +91,7 @@ services:
 
   outbox-relay:
     extends: {file: compose.base.yaml, service: outbox-relay}
-    image: kabar/outbox-relay:0.14.0
+    image: kabar/outbox-relay:0.15.0
     pull_policy: never
     build: {context: ., target: outbox-relay, args: [COMMIT, AOT_TRAINING]}
     environment:
@@ -107,7 +107,7 @@ services:
 
   notification-service:
     extends: {file: compose.base.yaml, service: notification-service}
-    image: kabar/notification-service:0.14.0
+    image: kabar/notification-service:0.15.0
     pull_policy: never
     build: {context: ., target: notification-service, args: [COMMIT, AOT_TRAINING]}
     environment:
@@ -181,7 +181,7 @@ services:
 
   cli: # without Java, the kabar command and the chaos scripts run their commands here
     extends: {file: compose.base.yaml, service: hardened}
-    image: kabar/cli:0.14.0
+    image: kabar/cli:0.15.0
     pull_policy: never
     build: {context: ., target: cli}
     profiles: [cli]

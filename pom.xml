@@ -52,7 +52,7 @@
 
 	<properties>
 		<!-- The one version of all of Kabar. The images have it as their tag; ManifestWiringTest says where a new one is missing. -->
-		<revision>0.14.0</revision>
+		<revision>0.15.0</revision>
 		<java.version>25</java.version>
 		<surefire.skip>false</surefire.skip>
 		<!-- The quick tier; the profile "all" adds the slow one -->

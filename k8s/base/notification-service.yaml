@@ -41,7 +41,7 @@ spec:
             matchLabels: *labels
       containers:
         - name: notification-service
-          image: kabar/notification-service:0.14.0
+          image: kabar/notification-service:0.15.0
           ports:
             - {name: management, containerPort: 9082}
           envFrom:

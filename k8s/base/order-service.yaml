@@ -40,7 +40,7 @@ spec:
             matchLabels: *labels
       containers:
         - name: order-service
-          image: kabar/order-service:0.14.0
+          image: kabar/order-service:0.15.0
           ports:
             - {name: http, containerPort: 8080}
             - {name: management, containerPort: 9080}

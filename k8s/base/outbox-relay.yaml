@@ -41,7 +41,7 @@ spec:
             matchLabels: *labels
       containers:
         - name: outbox-relay
-          image: kabar/outbox-relay:0.14.0
+          image: kabar/outbox-relay:0.15.0
           ports:
             - {name: management, containerPort: 9081}
           envFrom:

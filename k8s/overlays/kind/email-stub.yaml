@@ -23,7 +23,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: email-stub
-          image: kabar/email-stub:0.14.0
+          image: kabar/email-stub:0.15.0
           ports:
             - {name: http, containerPort: 8089}
           env: # the journal keeps the idempotency keys across restarts, but not the emails' content
