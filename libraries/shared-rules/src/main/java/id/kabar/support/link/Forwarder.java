@@ -39,7 +39,7 @@ public final class Forwarder implements Closeable {
     listener =
         ServerSocketChannel.open(StandardProtocolFamily.UNIX)
             .bind(UnixDomainSocketAddress.of(socket));
-    Relay.serve(listener, this::forward);
+    Tunnel.serve(listener, this::forward);
   }
 
   /** The container host-link. */
@@ -77,8 +77,8 @@ public final class Forwarder implements Closeable {
       return;
     }
     try (SocketChannel server = dialOrExplain(client)) {
-      client.write(ByteBuffer.wrap(new byte[] {Relay.CONNECTED}));
-      Relay.join(client, server);
+      client.write(ByteBuffer.wrap(new byte[] {Tunnel.CONNECTED}));
+      Tunnel.join(client, server);
     } finally {
       permits.release();
     }

@@ -73,14 +73,14 @@ public final class HostLink {
   /** Relays the connections to a port of 127.0.0.1 to a {@link Forwarder}. */
   public static void listen(int port, Path socket) throws IOException {
     var listener = ServerSocketChannel.open(StandardProtocolFamily.INET);
-    Relay.serve(
+    Tunnel.serve(
         listener.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port)),
         client -> {
           try (SocketChannel server = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             Optional<String> failure = connect(server, socket, port);
             FAILURES.compute(port, (_, _) -> failure.orElse(null));
             if (failure.isEmpty()) {
-              Relay.join(client, server);
+              Tunnel.join(client, server);
             }
           }
         });
@@ -95,7 +95,7 @@ public final class HostLink {
       server.connect(UnixDomainSocketAddress.of(socket));
       InputStream response = Channels.newInputStream(server);
       int first = response.read();
-      if (first == Relay.CONNECTED) {
+      if (first == Tunnel.CONNECTED) {
         return Optional.empty();
       }
       return Optional.of(

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /** Copies bytes between connections, without interpreting them. */
-final class Relay {
+final class Tunnel {
 
   /** The forwarder's first byte if it has reached the server. Otherwise it sends the cause. */
   static final byte CONNECTED = 0;
@@ -19,7 +19,7 @@ final class Relay {
     void handle(SocketChannel client) throws IOException;
   }
 
-  private Relay() {}
+  private Tunnel() {}
 
   /** Handles and then closes each connection in its own thread, until the listener is closed. */
   static void serve(ServerSocketChannel listener, Handler handler) {
@@ -82,6 +82,6 @@ final class Relay {
   }
 
   private static void log(Level level, IOException failure) {
-    System.getLogger(Relay.class.getName()).log(level, "Failed to relay a connection: " + failure);
+    System.getLogger(Tunnel.class.getName()).log(level, "Failed to relay a connection: " + failure);
   }
 }
