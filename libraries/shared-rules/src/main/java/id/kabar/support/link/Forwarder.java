@@ -4,12 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -69,32 +70,33 @@ public final class Forwarder implements Closeable {
   }
 
   private void forward(SocketChannel client) throws IOException {
+    OutputStream response = Channels.newOutputStream(client);
     if (!permits.tryAcquire()) {
-      client.write(
-          UTF_8.encode(
-              "the host link already carries %s connections to port %s, which is its limit"
-                  .formatted(MAX_CONNECTIONS, port)));
+      response.write(
+          "the host link already carries %s connections to port %s, which is its limit"
+              .formatted(MAX_CONNECTIONS, port)
+              .getBytes(UTF_8));
       return;
     }
-    try (SocketChannel server = dialOrExplain(client)) {
-      client.write(ByteBuffer.wrap(new byte[] {Tunnel.CONNECTED}));
+    try (SocketChannel server = dialOrExplain(response)) {
+      response.write(Tunnel.CONNECTED);
       Tunnel.join(client, server);
     } finally {
       permits.release();
     }
   }
 
-  private SocketChannel dialOrExplain(SocketChannel client) throws IOException {
+  private SocketChannel dialOrExplain(OutputStream response) throws IOException {
     try {
       return dial("127.0.0.1");
     } catch (IOException failure) {
       try {
         return dial("::1");
       } catch (IOException | IllegalArgumentException withIpv6) { // a host may have no IPv6
-        client.write(
-            UTF_8.encode(
-                "%s at port %s of the host's localhost; check that the server runs and listens there"
-                    .formatted(failure.getMessage(), port)));
+        response.write(
+            "%s at port %s of the host's localhost; check that the server runs and listens there"
+                .formatted(failure.getMessage(), port)
+                .getBytes(UTF_8));
         throw failure;
       }
     }

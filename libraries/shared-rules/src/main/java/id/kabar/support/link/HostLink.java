@@ -70,7 +70,7 @@ public final class HostLink {
     return Route.portsIn(url).stream().flatMap(port -> failure(port).stream()).findFirst();
   }
 
-  /** Relays the connections to a port of 127.0.0.1 to a {@link Forwarder}. */
+  /** Passes the connections to a port of 127.0.0.1 to a {@link Forwarder}. */
   public static void listen(int port, Path socket) throws IOException {
     var listener = ServerSocketChannel.open(StandardProtocolFamily.INET);
     Tunnel.serve(

@@ -1,9 +1,11 @@
 package id.kabar.support.link;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.System.Logger.Level;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -67,9 +69,11 @@ final class Tunnel {
     if (target.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)) {
       target.setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
+    // Not transferTo, whose exception does not say which side has ended.
     ByteBuffer buffer = ByteBuffer.allocate(32 * 1024);
+    OutputStream out = Channels.newOutputStream(target); // the channel may write only a part
     while (read(source, buffer.clear())) {
-      target.write(buffer.flip()); // a blocking channel writes all of it
+      out.write(buffer.array(), 0, buffer.position());
     }
   }
 
@@ -82,6 +86,7 @@ final class Tunnel {
   }
 
   private static void log(Level level, IOException failure) {
-    System.getLogger(Tunnel.class.getName()).log(level, "Failed to relay a connection: " + failure);
+    System.getLogger(Tunnel.class.getName())
+        .log(level, "Failed to forward a connection: " + failure);
   }
 }

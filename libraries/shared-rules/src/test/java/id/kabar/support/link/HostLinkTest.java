@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -14,6 +16,7 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends share this machine's localhost, so the service's end has another port. */
 @Timeout(value = 120, threadMode = ThreadMode.SEPARATE_THREAD)
@@ -61,6 +66,37 @@ class HostLinkTest {
       write.get();
       client.shutdownOutput();
       echo.get();
+    }
+  }
+
+  @ParameterizedTest(name = "to the server: {0}")
+  @ValueSource(booleans = {true, false})
+  void losesNoByteWhileTheReceiverLagsBehind(boolean toServer) throws Exception {
+    byte[] data = new byte[8_000_000];
+    new Random(2).nextBytes(data);
+    server.setReceiveBufferSize(16 * 1024);
+    try (var _ = forward();
+        Socket client = connect();
+        Socket accepted = server.accept()) {
+      client.setReceiveBufferSize(16 * 1024);
+      Socket sender = toServer ? client : accepted;
+      var write =
+          inBackground(
+              () -> {
+                sender.getOutputStream().write(data);
+                sender.shutdownOutput();
+              });
+
+      // Reading small pieces is slower than the link.
+      var received = new ByteArrayOutputStream();
+      InputStream in = (toServer ? accepted : client).getInputStream();
+      for (byte[] piece = in.readNBytes(100); piece.length > 0; piece = in.readNBytes(100)) {
+        received.write(piece);
+      }
+
+      write.get();
+      assertThat(received.size()).isEqualTo(data.length);
+      assertThat(Arrays.mismatch(received.toByteArray(), data)).isEqualTo(-1);
     }
   }
 
