@@ -9,6 +9,7 @@ import id.kabar.localstack.servers.Ports;
 import id.kabar.serviceclient.Programs;
 import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -100,7 +101,8 @@ public record StackFolder(Path home) {
               .formatted(Files.readString(home.resolve("lock")), home));
     }
     file.truncate(0);
-    file.write(UTF_8.encode(Long.toString(ProcessHandle.current().pid())));
+    Channels.newOutputStream(file)
+        .write(Long.toString(ProcessHandle.current().pid()).getBytes(UTF_8));
     return file;
   }
 

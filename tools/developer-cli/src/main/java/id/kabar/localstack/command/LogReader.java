@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,10 +114,9 @@ final class LogReader {
   }
 
   private ByteBuffer read(long from, long to) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate((int) (to - from));
     try (FileChannel channel = FileChannel.open(file)) {
-      channel.read(bytes, from);
+      return ByteBuffer.wrap(
+          Channels.newInputStream(channel.position(from)).readNBytes((int) (to - from)));
     }
-    return bytes.flip();
   }
 }
