@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @OnlyInProof(
     name = "kind",
-    coveredBy = {"KindScriptsTest", "ProductionPodsIT", "ManifestWiringTest"})
+    coveredBy = {"KindScriptsTest", "ComposeIT", "ManifestWiringTest"})
 class KindIT {
 
   private Path folder;

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 @OnlyInProof(
     name = "containers",
-    coveredBy = {"ProductionPodsIT", "ManifestWiringTest", "ComposeIT"})
+    coveredBy = {"ManifestWiringTest", "ComposeIT"})
 class KindPodsIT {
 
   private static final List<String> IN_ORDER =

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.containertests.Certificates.Identity;
 import id.kabar.localstack.servers.Java;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Order(4)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@OnlyInProof(
+    name = "containers",
+    coveredBy = {"ManifestWiringTest", "ManifestSafetyTest", "ComposeIT"})
 class ProductionPodsIT {
 
   private static final String PASSWORD = "of-this-test";

@@ -12,6 +12,7 @@ import id.kabar.localstack.Service;
 import id.kabar.operatorcli.orders.ReconciliationWatch;
 import id.kabar.serviceclient.Programs;
 import id.kabar.systemtests.Shop.Purchase;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -75,6 +76,9 @@ class DataLossIT {
 
   @Test
   @Order(1) // before the first email without a key
+  @OnlyInProof(
+      name = {"scenarios", "data-loss"},
+      coveredBy = "DataLossIT")
   void laggingStandbyIsPromotedWithIdempotencyKeys() throws IOException {
     List<Purchase> waiting = recoverFromLaggingStandby(WITH_KEYS);
 
@@ -93,6 +97,9 @@ class DataLossIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = {"scenarios", "data-loss"},
+      coveredBy = "DataLossIT")
   void synchronousStandbyIsPromoted() throws IOException {
     Instant from = run(SMTP);
     notifications.attachStandby(true);
@@ -165,6 +172,9 @@ class DataLossIT {
 
   @Test
   @Order(2) // it ends with the settings of the remaining tests, which saves a restart
+  @OnlyInProof(
+      name = {"scenarios", "data-loss"},
+      coveredBy = "DataLossIT")
   void emailsAreLostWhileReconciliationIsOff() throws IOException {
     Instant from = run(WITHOUT_RECONCILIATION);
     List<Purchase> lost = new ArrayList<>(failOverToLaggingStandby().waiting());
