@@ -20,6 +20,7 @@ final class ClassOrder implements ClassOrderer {
           NotificationCrashIT.class,
           BackupRunbookIT.class,
           ChaosIT.class,
+          WholeEmailsIT.class,
           ReadmeIT.class,
           RequestedEmailsIT.class,
           UpgradeIT.class,

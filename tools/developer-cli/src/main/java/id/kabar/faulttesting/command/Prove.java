@@ -40,7 +40,7 @@ public final class Prove implements Callable<Integer> {
       data-loss    |  8 | system-tests: DataLoss*IT         | after a standby is promoted or Kafka loses records, each order has one email or a dead letter, over HTTP and SMTP
       shops        | 17 | system-tests: LaravelExampleIT,VendureExampleIT,MailTransportsIT | Laravel, Vendure and Django shops each place 200 orders while they and order-service are killed: one email per commit, none per rollback
       carts        |  3 | system-tests: CartsIT             | each of 1,000 random carts gets a receipt that adds up
-      limits       | 10 | system-tests: InputLimitsIT,ErasureLimitsIT | with their shipped heaps, the services handle each input at its limit, reject ten times as much within a second, and erase 60,000 notices
+      limits       | 13 | system-tests: InputLimitsIT,ErasureLimitsIT,WholeEmailsIT | with their shipped heaps, the services handle each input at its limit, reject ten times as much within a second, erase 60,000 notices, and send emails of every size whole to each provider
       scripts      | 14 | system-tests: ChaosIT             | chaos/all passes on a local stack, and scripts fail without their fault
       brokers      |  3 | system-tests: BrokerFailoverIT    | with three brokers, killing a partition leader loses no event
       first-starts |  7 | system-tests: FirstStartIT,MigrationIT | five replicas of each service start at once on empty databases, ten times
