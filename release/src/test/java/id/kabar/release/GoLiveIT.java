@@ -1,5 +1,6 @@
 package id.kabar.release;
 
+import static id.kabar.serviceclient.Programs.quoted;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,12 +10,14 @@ import id.kabar.testservers.MySqlServer;
 import id.kabar.testservers.MySqlServer.Product;
 import id.kabar.testservers.OnlyInProof;
 import id.kabar.testservers.Postfix;
+import id.kabar.testservers.SlowReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -26,14 +29,16 @@ import org.junit.jupiter.api.Test;
  */
 @OnlyInProof(
     name = "one-server",
-    coveredBy = {"OneServerIT", "HostLinkTest", "ShopSqlIT"})
+    coveredBy = {"OneServerIT", "HostLinkTest", "ShopSqlIT", "WholeEmailsIT"})
 class GoLiveIT extends ServerWithShop {
 
   private static final int BATCH = 60;
   private static final String MAILBOX = "customers@example.com";
+  private static final String INVOICES = "invoices@example.com";
 
   @AutoClose private MySqlServer database;
   @AutoClose private Postfix postfix;
+  @AutoClose private SlowReader slowPostfix;
   private final List<String> orders = new ArrayList<>();
 
   @Test
@@ -45,13 +50,14 @@ class GoLiveIT extends ServerWithShop {
     // As in Debian, it accepts the emails of localhost without a login.
     postfix =
         Postfix.start(
-            List.of(MAILBOX),
+            List.of(MAILBOX, INVOICES),
             "smtpd_tls_security_level = may",
             "mynetworks = 127.0.0.0/8",
             "smtpd_relay_restrictions = permit_mynetworks, reject",
             "smtpd_sender_restrictions =");
+    slowPostfix = new SlowReader(postfix.port());
 
-    init("mysql://localhost:" + database.port(), "--smtp-port " + postfix.port());
+    init("mysql://localhost:" + database.port(), "--smtp-port " + slowPostfix.port());
     database.execute("shop", Files.readString(Path.of("../examples/sql/mysql.sql")));
     database.execute("shop", Files.readString(folder.resolve("secrets/shop.sql")));
     sh("docker compose create");
@@ -63,6 +69,7 @@ class GoLiveIT extends ServerWithShop {
       // The services create their topics shortly after they report healthy.
       eventually()
           .untilAsserted(() -> assertThat(kabar("doctor")).contains("kabar_outbox is usable"));
+      assertLargeInvoiceFromDjangoArrivesWhole();
       sellDuringFaults();
       assertEveryEmailIsAccountedFor();
       assertCausesAreNamed();
@@ -78,6 +85,26 @@ class GoLiveIT extends ServerWithShop {
     assertThat(network.strip()).matches("\\p{XDigit}{64}");
     return "INPUT --in-interface br-%.12s --match conntrack ! --ctstate ESTABLISHED,RELATED --jump DROP"
         .formatted(network);
+  }
+
+  /** It crosses the link twice: as a row, and as an email. */
+  private void assertLargeInvoiceFromDjangoArrivesWhole() throws IOException {
+    byte[] invoice = new byte[5 * 1024 * 1024];
+    new Random(1).nextBytes(invoice);
+    Path file = Files.write(home.resolve("invoice.bin"), invoice);
+    String shop =
+        "PYTHONPATH=%s %s -B %s"
+            .formatted(
+                quoted(Path.of("../integrations/django").toAbsolutePath().toString()),
+                quoted(ExternalProgram.require("python-django").toString()),
+                quoted(Path.of("src/test/python/invoice.py").toAbsolutePath().toString()));
+
+    sh("%s send %s %s %s".formatted(shop, database.port(), INVOICES, quoted(file.toString())));
+
+    List<String> emails = eventually().until(() -> postfix.emailsOf(INVOICES), it -> !it.isEmpty());
+    assertThat(emails).hasSize(1);
+    Files.writeString(folder.resolve("../invoice.eml"), emails.getFirst());
+    sh(shop + " extract ../invoice.eml | cmp - ../invoice.bin");
   }
 
   private void sellDuringFaults() {
