@@ -1,4 +1,5 @@
 # Resources shared by all clusters. The overlays configure the databases, Kafka and the email provider.
+# An overlay must also rename the kabar/… images or forbid their pull, because anyone could publish these names on Docker Hub.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: kabar

@@ -5,7 +5,7 @@
 #   - run databases/orders.sql and databases/notifications.sql on the databases;
 #   - set min.insync.replicas=2 on the brokers or the topics;
 #   - create the namespace kabar and the Secrets that secrets.example.yaml lists;
-#   - set your registry for each image with `kustomize edit set image`.
+#   - replace registry.invalid with your registry under `images`.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: kabar
@@ -16,6 +16,10 @@ resources:
 # components:
 #   - ../../components/keda # scales outbox-relay and notification-service by their backlog; requires KEDA
 #   - ../../components/webhooks # exposes the port for the email provider's delivery reports
+images: # Kabar publishes no images, and anyone could publish the base's names on Docker Hub
+  - {name: kabar/order-service, newName: registry.invalid/kabar/order-service}
+  - {name: kabar/outbox-relay, newName: registry.invalid/kabar/outbox-relay}
+  - {name: kabar/notification-service, newName: registry.invalid/kabar/notification-service}
 labels:
   - pairs:
       app.kubernetes.io/part-of: kabar

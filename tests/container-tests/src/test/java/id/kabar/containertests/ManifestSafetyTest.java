@@ -76,7 +76,7 @@ class ManifestSafetyTest {
       assertThat(workload.pod().required("automountServiceAccountToken").asBoolean())
           .as(workload.name())
           .isFalse();
-      if (workload.image().startsWith("kabar/")) {
+      if (workload.image().contains("kabar/")) {
         assertThat(workload.container().at("/securityContext/readOnlyRootFilesystem").asBoolean())
             .as(workload.name())
             .isTrue();

@@ -44,8 +44,17 @@ class ManifestWiringTest {
         .containsExactlyInAnyOrderElementsOf(ComposeFile.services());
     assertThat(kind.workloads())
         .allSatisfy(it -> assertThat(it.image()).isEqualTo(ComposeFile.image(it.name())));
+  }
+
+  /** Docker Hub must not be the default, because these images get the Secrets. */
+  @Test
+  void productionNamesARegistryThatCannotExist() {
     assertThat(Manifests.rendered(Manifests.PRODUCTION).workloads())
-        .allSatisfy(it -> assertThat(it.image()).isEqualTo(ComposeFile.image(it.name())));
+        .hasSameSizeAs(SERVICES)
+        .allSatisfy(
+            it ->
+                assertThat(it.image())
+                    .isEqualTo("registry.invalid/" + ComposeFile.image(it.name())));
   }
 
   /** Anyone could publish images of these names on Docker Hub. */

@@ -197,7 +197,7 @@ final class Pod implements AutoCloseable {
     if (!command.isEmpty()) {
       line.add("--entrypoint=" + command.getFirst());
     }
-    line.add(workload.image());
+    line.add(workload.image().replace("registry.invalid/", "")); // as it was built here
     line.addAll(command.stream().skip(1).toList());
     line.addAll(texts(workload.container().path("args")));
     return line;
