@@ -12,14 +12,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A whole email, as the shop's mail library has written it. */
+/**
+ * A whole email, as the shop's mail library has written it.
+ *
+ * @param damage which file its CRLF line ends have damaged; null if none
+ */
 @Schema(description = "A whole email, which excludes attachments")
 public record MimeMessage(
     @Schema(
             implementation = String.class,
             format = "byte",
             description = "The headers and the body in Base64; at most 7 MiB before encoding")
-        RawMessage mime)
+        RawMessage mime,
+    @Schema(hidden = true) @Nullable String damage)
     implements NewMessage {
 
   private static final Pattern NOT_STORED = Pattern.compile("(?i)(Resent-)?Bcc|X-Kabar-.*");

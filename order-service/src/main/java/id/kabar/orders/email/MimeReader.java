@@ -6,13 +6,14 @@ import id.kabar.orders.api.InvalidValue;
 import id.kabar.orders.api.JsonScan;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.attachment.Base64Text;
+import id.kabar.support.mime.BinaryParts;
 import id.kabar.support.mime.RawMessage;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads {@code message.mime}. It checks only the headers, and no error quotes the email. */
+/** Reads {@code message.mime}. It requires only valid headers, and no error quotes the email. */
 public final class MimeReader {
 
   static final int MAX_BYTES = 7 * 1024 * 1024;
@@ -45,18 +46,20 @@ public final class MimeReader {
   static synchronized MimeMessage read(String base64) {
     Base64Text text = Base64Text.of(base64, "email");
     requireAtMost(MAX_BYTES, text.size(), "(7 MiB) before Base64");
-    MimeMessage message = parse(text.decode());
-    requireAtMost(MAX_BYTES_WITH_CRLF, message.mime().size(), "(8 MiB) with CRLF line ends");
-    return message;
+    byte[] written = withoutPreamble(text.decode());
+    RawMessage email = parse(written);
+    requireAtMost(MAX_BYTES_WITH_CRLF, email.size(), "(8 MiB) with CRLF line ends");
+    return new MimeMessage(email, BinaryParts.damage(written, email));
   }
 
   /** The headers of the email in a request that may be invalid or incomplete. */
   public static Optional<MimeMessage> headersIn(byte[] request) {
     String start = JsonScan.startOfString(request, "message", "mime", 2 * MAX_HEADER_BYTES);
     try {
-      return start.isEmpty()
-          ? Optional.empty()
-          : Optional.of(parse(Base64Text.ofStart(start, "email").decode()));
+      return Optional.of(start)
+          .filter(it -> !it.isEmpty())
+          .map(it -> parse(withoutPreamble(Base64Text.ofStart(it, "email").decode())))
+          .map(headers -> new MimeMessage(headers, null));
     } catch (InvalidValue notAnEmail) {
       return Optional.empty();
     }
@@ -70,28 +73,33 @@ public final class MimeReader {
     }
   }
 
-  private static MimeMessage parse(byte[] bytes) {
-    String start = new String(bytes, 0, Math.min(bytes.length, 1024), ISO_8859_1);
-    Matcher preamble = PREAMBLE.matcher(start);
+  private static byte[] withoutPreamble(byte[] bytes) {
+    Matcher preamble = PREAMBLE.matcher(startOf(bytes));
     int skipped = preamble.lookingAt() ? preamble.end() : 0;
+    return skipped == 0 ? bytes : Arrays.copyOfRange(bytes, skipped, bytes.length);
+  }
+
+  private static String startOf(byte[] bytes) {
+    return new String(bytes, 0, Math.min(bytes.length, 1024), ISO_8859_1);
+  }
+
+  private static RawMessage parse(byte[] bytes) {
+    String start = startOf(bytes);
     String fault = "it does not start with headers such as From, To or Subject";
     try {
-      RawMessage email =
-          RawMessage.parse(
-              skipped == 0 ? bytes : Arrays.copyOfRange(bytes, skipped, bytes.length),
-              MAX_HEADER_BYTES);
+      RawMessage email = RawMessage.parse(bytes, MAX_HEADER_BYTES);
       if (email.names().size() == 1 && ESCAPED_LINE_END.matcher(start).lookingAt()) {
         fault = "it has a backslash and an n in place of each line end";
-      } else if (DOUBLED_LINE_ENDS.matcher(start.substring(skipped)).lookingAt()) {
+      } else if (DOUBLED_LINE_ENDS.matcher(start).lookingAt()) {
         fault =
             "its line ends were converted twice, so an empty line follows each header; encode the bytes that your mail library writes";
       } else if (email.names().stream().anyMatch(USUAL_HEADER.asMatchPredicate())) {
-        return new MimeMessage(email);
+        return email;
       }
     } catch (IllegalArgumentException malformed) {
       fault = String.valueOf(malformed.getMessage());
     }
-    throw new InvalidValue("is not an email: " + cause(start.substring(skipped).strip(), fault));
+    throw new InvalidValue("is not an email: " + cause(start.strip(), fault));
   }
 
   private static String cause(String start, String otherwise) {

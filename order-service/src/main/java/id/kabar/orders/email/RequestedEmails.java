@@ -178,6 +178,8 @@ public class RequestedEmails {
         new EmailRequest(request, order, namespace, clock.instant().truncatedTo(ChronoUnit.MICROS));
     if (origin instanceof RowOrigin row && row.recovered()) {
       email.restoreIds(request, row, order, namespace, repeatedChanges);
+    } else {
+      request.requireUndamaged();
     }
     if (request.isSecret()) {
       email.keepSecretUntil(secretExpiry(request, origin, email.createdAt));

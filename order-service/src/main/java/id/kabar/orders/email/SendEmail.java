@@ -4,6 +4,8 @@ import id.kabar.orders.api.Cosmetic;
 import id.kabar.orders.api.CrossChecked;
 import id.kabar.orders.api.Fields;
 import id.kabar.orders.api.FolderName;
+import id.kabar.orders.api.InvalidField;
+import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.MayBeFuture;
 import id.kabar.orders.api.PlainText;
 import id.kabar.orders.attachment.MessageForm;
@@ -14,6 +16,7 @@ import id.kabar.orders.values.customer.EmailAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -139,9 +142,21 @@ public record SendEmail(
     }
   }
 
-  /** Whether it is neither part of an order nor secret. */
+  /** Whether it is neither part of an order, nor secret, nor damaged. */
   public boolean canJoinGroup() {
-    return orderNumber == null && !isSecret();
+    return orderNumber == null && !isSecret() && damage() == null;
+  }
+
+  /** Only for a new email: one that Kabar has accepted before can be repeated and recovered. */
+  void requireUndamaged() {
+    if (damage() != null) {
+      String error = "cannot be sent intact: " + damage() + "; encode files in Base64";
+      throw new InvalidRequest(List.of(new InvalidField("message.mime", error)));
+    }
+  }
+
+  private @Nullable String damage() {
+    return message instanceof MimeMessage mime ? mime.damage() : null;
   }
 
   /** What identifies this email among the reports. */

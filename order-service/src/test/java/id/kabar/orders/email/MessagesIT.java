@@ -10,14 +10,17 @@ import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
 import id.kabar.orders.attachment.GivenAttachments;
 import id.kabar.orders.event.EventSchemas;
+import id.kabar.orders.intake.origin.RowOrigin;
 import id.kabar.orders.shopoutbox.report.GivenRows;
 import id.kabar.orders.shopoutbox.report.Outcome;
 import id.kabar.orders.shopoutbox.report.Reports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -353,6 +356,60 @@ class MessagesIT {
 
   private static String part(Response email, String type, Response single) {
     return email.text("eventId") + " " + type + " " + single.body().length() + "\n" + single.body();
+  }
+
+  @Test
+  void newMessageWithABinaryPartIsRejectedUnlessItKeepsItsBytes() {
+    Response rejected = send(withBinaryPart("a\nb"));
+
+    assertThat(rejected.status()).isEqualTo(400);
+    assertThat(rejected.fieldsAtFault()).containsExactly("message.mime");
+    assertThat(rejected.text("errors/0/message")).contains("part 2 (application/pdf)", "Base64");
+    assertThat(shop.get("/rejected-reports").body()).contains(key);
+    assertThat(stored()).isEqualTo("[]");
+
+    assertThat(mimeOf(send(withBinaryPart("\0a\r\n.b"))).body())
+        .endsWith("binary\r\n\r\n\0a\r\n.b\r\n--b--\r\n");
+    assertThat(send(withBinaryPart("a\nb")).status()).as("a repeat").isEqualTo(200);
+  }
+
+  @Test
+  void rowWithADamagedPartFailsAloneUnlessARestoreHasLostIt() {
+    byte[] payload =
+        "{\"key\": \"%s\", \"to\": \"%s\", %s}"
+            .formatted(key, customer, withBinaryPart("a\rb"))
+            .getBytes(StandardCharsets.UTF_8);
+    RowOrigin row = GivenRows.withKey("1@" + GivenRows.unusedTime());
+    var lost =
+        new RowOrigin(row.key(), row.createdAt(), row.takenAt(), true, true, false, List.of());
+
+    assertThat(reports.applyGroup(new LinkedHashMap<>(Map.of(row, payload)))).isEmpty();
+    assertThat(reports.apply("email", payload, row, Duration.ZERO))
+        .isInstanceOfSatisfying(
+            Outcome.Rejected.class,
+            it -> assertThat(it.error()).contains("message.mime", "part 2 (application/pdf)"));
+    assertThat(reports.apply("email", payload, lost, Duration.ZERO))
+        .isInstanceOf(Outcome.Accepted.class);
+    assertThat(reports.apply("email", payload, row, Duration.ZERO))
+        .as("a repeat of the stored email")
+        .isInstanceOf(Outcome.Accepted.class);
+  }
+
+  private static String withBinaryPart(String content) {
+    return mime(
+        """
+        \ufeffContent-Type: multipart/mixed; boundary=b
+
+        --b
+
+        Hello
+        --b
+        Content-Type: application/pdf
+        Content-Transfer-Encoding: binary
+
+        %s
+        --b--"""
+            .formatted(content));
   }
 
   private Response mimeOf(Response email) {

@@ -26,13 +26,16 @@ import org.jspecify.annotations.Nullable;
  * and memory.
  *
  * @param start the offset of its headers in the message
- * @param children empty unless it is a multipart
+ * @param children empty unless it is a multipart, or an attached email that was parsed too
  */
 public record MimeTree(MimeBodyPart part, int start, List<MimeTree> children) {
 
   private static final int MAX_DEPTH = 20;
   private static final int MAX_PARTS = 200;
   private static final int MAX_HEADER_BYTES = 256 * 1024;
+
+  /** RFC 2046 allows 70. Jakarta Mail's time grows with the square of the length. */
+  private static final int MAX_BOUNDARY = 200;
 
   /** A message that exceeds a limit. Unlike Jakarta Mail's, its text never quotes the message. */
   public static final class TooComplex extends MessagingException {
@@ -43,7 +46,15 @@ public record MimeTree(MimeBodyPart part, int start, List<MimeTree> children) {
 
   /** Parses a message with CRLF line ends. The parts share the array. */
   public static MimeTree parse(byte[] message) throws MessagingException {
-    return new Parser().parse(new MimeBodyPart(new Slice(message, 0, message.length)), 0, 0);
+    return new Parser(false).parse(message);
+  }
+
+  /**
+   * Parses a message with any line ends, and the emails that are attached to it without an
+   * encoding. The limits apply to all of them together, and each multipart needs a short boundary.
+   */
+  static MimeTree parseWithAttachedEmails(byte[] message) throws MessagingException {
+    return new Parser(true).parse(message);
   }
 
   /** The names of a message's files; none if it cannot be parsed. */
@@ -149,20 +160,36 @@ public record MimeTree(MimeBodyPart part, int start, List<MimeTree> children) {
 
     private int bytesBeforeEmptyLine() {
       int i = first;
-      while (i < count && !(buf[i] == '\r' && (i == first || buf[i - 1] == '\n'))) {
+      while (i < count && !((buf[i] == '\r' || buf[i] == '\n') && startsLine(i))) {
         i++;
       }
       return i - first;
+    }
+
+    /** Jakarta Mail ends a line at LF, CR, CRLF or CR CR LF. */
+    private boolean startsLine(int i) {
+      return i == first
+          || buf[i - 1] == '\n'
+          || (buf[i - 1] == '\r' && buf[i] != '\n' && (i + 1 == count || buf[i + 1] != '\n'));
     }
   }
 
   /** Counts each part before Jakarta Mail allocates it. */
   private static final class Parser {
 
+    private final boolean withAttachedEmails;
     private int parts;
     private int headerBytes;
 
-    MimeTree parse(MimeBodyPart part, int start, int depth) throws MessagingException {
+    Parser(boolean withAttachedEmails) {
+      this.withAttachedEmails = withAttachedEmails;
+    }
+
+    MimeTree parse(byte[] message) throws MessagingException {
+      return parse(new MimeBodyPart(new Slice(message, 0, message.length)), 0, 0);
+    }
+
+    private MimeTree parse(MimeBodyPart part, int start, int depth) throws MessagingException {
       if (depth > MAX_DEPTH) {
         throw new TooComplex(MAX_DEPTH + " levels of parts");
       }
@@ -177,6 +204,9 @@ public record MimeTree(MimeBodyPart part, int start, List<MimeTree> children) {
       // Browsers upload ZIP files as multipart/x-zip.
       if (tree.type().startsWith("multipart/")
           && (tree.parameter("boundary") != null || !tree.isFile())) {
+        if (withAttachedEmails) {
+          requireShort(tree.parameter("boundary"));
+        }
         List<Integer> starts = new ArrayList<>();
         var multipart =
             new MimeMultipart(new MimePartDataSource(withoutEncoding(part))) {
@@ -189,10 +219,34 @@ public record MimeTree(MimeBodyPart part, int start, List<MimeTree> children) {
               }
             };
         for (int i = 0; i < multipart.getCount(); i++) {
-          children.add(parse((MimeBodyPart) multipart.getBodyPart(i), starts.get(i), depth + 1));
+          var child = (MimeBodyPart) multipart.getBodyPart(i);
+          if (withAttachedEmails
+              && tree.type().equals("multipart/digest")
+              && child.getHeader("Content-Type") == null) {
+            child.setHeader("Content-Type", "message/rfc822"); // the default of RFC 2046
+          }
+          children.add(parse(child, starts.get(i), depth + 1));
         }
+      } else if (withAttachedEmails && isUnencodedEmail(tree)) {
+        Slice email = tree.encodedContent();
+        count(email);
+        children.add(parse(new MimeBodyPart(email), email.start(), depth + 1));
       }
       return tree;
+    }
+
+    private static void requireShort(@Nullable String boundary) throws MessagingException {
+      if (boundary == null) { // Jakarta Mail would take a line of any length for it
+        throw new ParseException("Missing boundary");
+      }
+      if (boundary.length() > MAX_BOUNDARY) {
+        throw new TooComplex(MAX_BOUNDARY + " characters in a boundary");
+      }
+    }
+
+    private static boolean isUnencodedEmail(MimeTree tree) throws MessagingException {
+      return tree.type().matches("message/(rfc822|global)")
+          && !String.valueOf(tree.part.getEncoding()).matches("(?i)base64|quoted-printable");
     }
 
     /** RFC 2045 forbids encoding a multipart, and decoded parts would bypass the count. */

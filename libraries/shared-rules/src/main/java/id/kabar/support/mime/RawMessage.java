@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,11 +127,10 @@ public final class RawMessage {
 
   /** A lone CR also ends a line, as it does in transit, so that it cannot hide a header. */
   private static byte[] withCrlf(byte[] bytes) {
-    boolean open = bytes.length > 0 && !isLineEnd(bytes[bytes.length - 1]);
-    int missing = open ? 2 : 0;
+    int missing = lacksLastLineEnd(bytes) ? 2 : 0;
     var repeated = new BitSet(); // a second conversion turns CRLF into CR CR LF
     for (int i = bytes.length - 1; i >= 0; i--) {
-      if (bytes[i] <= '\r' && isLineEnd(bytes[i]) && !isPartOfCrlf(bytes, i)) {
+      if (bytes[i] <= '\r' && isLoneLineEnd(bytes, i)) {
         if (bytes[i] == '\r' && (repeated.get(i + 1) || startsCrlf(bytes, i + 1))) {
           repeated.set(i);
         } else {
@@ -145,7 +145,7 @@ public final class RawMessage {
     byte[] crlf = CRLF.getBytes(ISO_8859_1);
     ByteBuffer out = ByteBuffer.wrap(result);
     for (int i = 0; i < bytes.length; i++) {
-      if (!isLineEnd(bytes[i]) || isPartOfCrlf(bytes, i)) {
+      if (!isLoneLineEnd(bytes, i)) {
         out.put(bytes[i]);
       } else if (!repeated.get(i)) {
         out.put(crlf);
@@ -155,12 +155,28 @@ public final class RawMessage {
     return result;
   }
 
+  /** Whether it was parsed from this array, and needed no conversion. */
+  @SuppressWarnings("ReferenceEquality") // a conversion makes a copy
+  boolean keepsLineEndsOf(byte[] email) {
+    return source == email;
+  }
+
+  /** Whether {@link #parse} would change this range of an email. */
+  static boolean convertsLineEnds(byte[] email, int start, int end) {
+    return (start < end && end == email.length && lacksLastLineEnd(email))
+        || IntStream.range(start, end).anyMatch(i -> isLoneLineEnd(email, i));
+  }
+
+  private static boolean lacksLastLineEnd(byte[] bytes) {
+    return bytes.length > 0 && !isLineEnd(bytes[bytes.length - 1]);
+  }
+
   private static boolean isLineEnd(byte value) {
     return value == '\r' || value == '\n';
   }
 
-  private static boolean isPartOfCrlf(byte[] bytes, int i) {
-    return startsCrlf(bytes, i) || startsCrlf(bytes, i - 1);
+  private static boolean isLoneLineEnd(byte[] bytes, int i) {
+    return isLineEnd(bytes[i]) && !startsCrlf(bytes, i) && !startsCrlf(bytes, i - 1);
   }
 
   private static boolean startsCrlf(byte[] bytes, int i) {

@@ -181,6 +181,17 @@ class RawSmtpTest {
     assertThat(sent.values("MIME-Version")).containsExactly("1.0");
   }
 
+  @Test
+  void keepsABinaryPartWhileItEncodesTheText() {
+    String file = "Content-Type: image/png\nContent-Transfer-Encoding: binary\n\n\0é \n\n\t\1";
+
+    RawMessage sent =
+        send(
+            GivenMime.email(GivenMime.multipart("mixed", "\ncafé", file)), "email.smtp.vendor=ses");
+
+    assertThat(GivenMime.text(sent)).contains("caf=C3=A9", file + "\n--");
+  }
+
   private RawMessage send(RawEmail email, String... settings) {
     ((RawEmailProvider) given.provider(server.port(), settings)).sendRaw(key, email, Handover.NONE);
     List<String> lines = server.lines();
