@@ -5,6 +5,8 @@ import java.util.List;
 /** The paths of the order API, to which the request limit and idempotency keys apply. */
 public final class OrderPaths {
 
+  public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
   private static final List<String> PREFIXES =
       List.of(
           "/orders",

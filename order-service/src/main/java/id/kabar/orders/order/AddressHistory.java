@@ -38,6 +38,13 @@ public final class AddressHistory {
     return contains(digest) && !isDigestOf(digest, recipient.current());
   }
 
+  /** Whether the order had this mailbox, but neither at first nor now. */
+  boolean isIntermediate(EmailAddress address) {
+    return contains(address)
+        && !address.isSameMailbox(recipient.current())
+        && !ErasedAddress.matches(recipient.original().value(), address, identity.salt());
+  }
+
   private boolean isDigestOf(ErasedAddress digest, EmailAddress address) {
     return ErasedAddress.matches(digest.stored(), address, identity.salt());
   }

@@ -368,6 +368,16 @@ public class Order implements Persistable<UUID> {
     return true;
   }
 
+  /**
+   * Rejects a correction that an earlier one may have made already. The first address came from no
+   * correction, and an expired order has no newer address to lose.
+   */
+  public void requireNoLateCorrectionTo(EmailAddress address) {
+    if (!isErased() && !isExpired() && addresses().isIntermediate(address)) {
+      throw new AddressReplaced(id);
+    }
+  }
+
   public void addFormerAddress(EmailAddress address) {
     if (!addresses().contains(address)) {
       recipient = recipient.withFormer(address, identity().salt());

@@ -10,6 +10,7 @@ public abstract sealed class OrderRejection extends RuntimeException
         OrderNotPaid,
         RefundTooLarge,
         CustomerErased,
+        AddressReplaced,
         Mismatch,
         WrongOrderNumber {
 

@@ -1,13 +1,21 @@
 package id.kabar.orders.order;
 
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import id.kabar.orders.Shop;
 import id.kabar.orders.Shop.Response;
 import id.kabar.orders.WholeService;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,6 +89,75 @@ class AddressCorrectionIT {
         .containsExactly("sari");
     assertThat(shop.get("/corrected-orders?cursor=" + cursor).body()).contains(id);
     assertThat(shop.get("/orders?customerEmail=" + wrong).json().get("orders")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/corrections", "/orders/#/corrections"})
+  void lateRetryDoesNotUndoANewerCorrection(String route) {
+    String path = route.replace("#", id);
+    request(path, "second@example.com");
+    request(path, right);
+
+    Response retry = request(path, "Second@Example.com");
+
+    assertThat(retry.status()).isEqualTo(409);
+    assertThat(retry.type()).isEqualTo("former-address");
+    assertThat(retry.text("detail")).contains("Idempotency-Key").doesNotContain("@");
+    shop.report("/shipments", "{'orderNumber': '%s', 'reference': '1'}", number);
+    assertThat(shop.inOutbox(id, "customerEmail")).containsExactly(wrong, right);
+    assertThat(shop.get("/rejected-reports?orderNumber=" + number).json().get("reports")).isEmpty();
+  }
+
+  @Test
+  void retryThatWaitsBehindANewerCorrectionIsRejected() throws SQLException {
+    request("/corrections", "second@example.com");
+    List<CompletableFuture<Response>> responses = new ArrayList<>();
+    try (Connection other = shop.sql().getDataSource().getConnection();
+        Statement lock = other.createStatement()) {
+      other.setAutoCommit(false);
+      lock.execute("select from orders where id = '" + id + "' for update");
+      for (String address : List.of(right, "second@example.com")) {
+        responses.add(
+            supplyAsync(() -> request("/corrections", address), Thread::startVirtualThread));
+        await().until(() -> lockWaits() == responses.size());
+      }
+      other.commit();
+    }
+
+    assertThat(responses).map(it -> it.join().status()).containsExactly(201, 409);
+    assertThat(address()).isEqualTo(right);
+  }
+
+  @Test
+  void keyOrPersonReturnsToAReplacedAddress() {
+    String[] key = {"Idempotency-Key", number};
+    request("/corrections", "second@example.com");
+    request("/corrections", right);
+
+    assertThat(request("/corrections", "second@example.com", key).status()).isEqualTo(201);
+    assertThat(correct(right).status()).isEqualTo(201);
+
+    request("/corrections", "second@example.com", key);
+    assertThat(address()).as("after a late retry with the key").isEqualTo(right);
+  }
+
+  @Test
+  void currentMailboxAndFirstAddressNeedNoKey() {
+    assertThat(List.of(right, right, right.toUpperCase(Locale.ROOT), right, wrong))
+        .map(address -> request("/corrections", address).status())
+        .containsExactly(201, 200, 201, 201, 201);
+  }
+
+  @Test
+  void lateRetryDoesNotBringBackAnErasedFormerAddress() {
+    String stranger = "stranger-" + right;
+    request("/corrections", stranger);
+    request("/corrections", right);
+    shop.post(
+        "/erasures", "{\"address\": \"" + stranger + "\", \"formerOnly\": true}", Shop.operator());
+
+    assertThat(request("/corrections", stranger).type()).isEqualTo("former-address");
+    assertThat(shop.database().columnsWith(stranger)).isEmpty();
   }
 
   @Test
@@ -185,6 +262,23 @@ class AddressCorrectionIT {
             + " 'items': [{'name': '%2$s', 'quantity': 0.5, 'unitAmount': 8}]}",
         number,
         address);
+  }
+
+  /** A correction by the shop's program, which names no person. */
+  private Response request(String path, String address, String... headers) {
+    String body = "{\"orderNumber\": \"%s\", \"customerEmail\": \"%s\"}".formatted(number, address);
+    return shop.post(path, body, headers);
+  }
+
+  private String address() {
+    return shop.get("/orders/" + id).text("customerEmail");
+  }
+
+  private int lockWaits() {
+    return shop.sql()
+        .queryForObject(
+            "select count(*) from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()",
+            Integer.class);
   }
 
   private Response correct(String address) {

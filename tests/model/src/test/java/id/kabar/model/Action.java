@@ -161,6 +161,8 @@ enum Action {
 
   /** From A to B and back to A. */
   CORRECT_BACK(Theme.CUSTOMERS, 3),
+  /** Over HTTP, a correction is followed by late retries of the older ones, which have no key. */
+  CORRECT_AND_RETRY_LATE(Theme.CUSTOMERS, 2),
   /**
    * A correction becomes visible minutes after its time, as when its commit waits for a standby, or
    * the clock was set back. The target 1 makes a row invalid.

@@ -8,16 +8,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.springframework.http.HttpHeaders;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Takes the shop's reports to order-service: over HTTP, or through the table and its reader. */
@@ -126,7 +130,7 @@ final class Entrances {
     pathOf(report)
         .ifPresent(
             path -> {
-              Reply reply = world.orderService.post(path, report.body);
+              Reply reply = world.orderService.post(path, report.body, headersOf(report));
               if (reply.succeeded() || reply.isProblem("order-already-cancelled")) {
                 report.row = 0;
                 report.markRecorded(world.time.instant());
@@ -134,6 +138,43 @@ final class Entrances {
                 Rejections.justify(report, world.time.instant(), reply);
               }
             });
+  }
+
+  /** A correction has a key only if it may need one, so that both forms are covered. */
+  private static HttpHeaders headersOf(Report report) {
+    var headers = new HttpHeaders();
+    if (report.is(Report.Type.CORRECTION)
+        && (report.lost
+            || report.inKabar
+            || report.firstRow != 0
+            || Collections.frequency(report.customer.addresses(), report.address()) > 1)) {
+      headers.set("Idempotency-Key", UUID.randomUUID().toString());
+    }
+    return headers;
+  }
+
+  /**
+   * Repeats without a key the corrections that a newer one has replaced. Limit: an order may return
+   * to the address with which it was reported, and to any address once it has expired.
+   */
+  void retryReplacedCorrections(Customer customer) {
+    if (!world.link.up || customer.hasOnceExpired()) {
+      return;
+    }
+    Optional<String> current = addressOf(customer);
+    Set<String> exempt = new HashSet<>(current.stream().toList());
+    customer.reports.stream()
+        .filter(Report::carriesOrder)
+        .map(Report::address)
+        .forEach(exempt::add);
+    for (Report correction : customer.all(Report.Type.CORRECTION)) {
+      if (correction.inKabar && !correction.lost && !exempt.contains(correction.address())) {
+        Reply reply = world.orderService.post("/corrections", correction.body);
+        Guarantee.NEWEST_REPORT_WINS.require(
+            reply.isProblem("former-address") && addressOf(customer).equals(current),
+            () -> "the late retry of " + correction + ": " + reply);
+      }
+    }
   }
 
   private Optional<String> pathOf(Report report) {

@@ -206,6 +206,13 @@ final class Run {
               step,
               each -> each.isCorrectable() && each.formerAddress().isPresent(),
               each -> shop.correct(each, each.formerAddress().orElseThrow()));
+      case CORRECT_AND_RETRY_LATE ->
+          pick(step, each -> !each.usesTable && each.isCorrectable())
+              .ifPresent(
+                  customer -> {
+                    entrances.report(shop.correct(customer));
+                    entrances.retryReplacedCorrections(customer);
+                  });
       case REQUEST -> report(step, Customer::hasOrder, each -> shop.request(each, "note"));
       case REQUEST_FOR_ANOTHER_RECIPIENT ->
           report(step, Customer::hasOrder, shop::requestForAnotherRecipient);

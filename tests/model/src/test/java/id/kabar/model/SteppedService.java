@@ -20,6 +20,7 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.LifecycleProcessor;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -160,29 +161,39 @@ final class SteppedService implements AutoCloseable {
   }
 
   JsonNode get(String path) {
-    Reply reply = call(HttpMethod.GET, path, new byte[0]);
+    Reply reply = call(HttpMethod.GET, path, new byte[0], HttpHeaders.EMPTY);
     Guarantee.NO_ERROR.require(reply.succeeded(), () -> "GET " + path + ": " + reply);
     return reply.body();
   }
 
   /** The service may reject the request for the current state, but not as invalid. */
   Reply post(String path, Map<String, ?> body) {
-    Reply reply = call(HttpMethod.POST, path, JsonMapper.shared().writeValueAsBytes(body));
+    return post(path, body, HttpHeaders.EMPTY);
+  }
+
+  Reply post(String path, Map<String, ?> body, HttpHeaders headers) {
+    Reply reply = call(HttpMethod.POST, path, JsonMapper.shared().writeValueAsBytes(body), headers);
     Guarantee.NO_ERROR.require(
         reply.status() != 400 && reply.status() != 500, () -> "POST " + path + ": " + reply);
     return reply;
   }
 
-  private Reply call(HttpMethod method, String path, byte[] body) {
-    MockHttpServletResponse response = exchange(method, URI.create(path), body);
+  private Reply call(HttpMethod method, String path, byte[] body, HttpHeaders headers) {
+    MockHttpServletResponse response = exchange(method, URI.create(path), body, headers);
     return new Reply(
         response.getStatus(), JsonMapper.shared().readTree(response.getContentAsByteArray()));
   }
 
   MockHttpServletResponse exchange(HttpMethod method, URI uri, byte[] body) {
+    return exchange(method, uri, body, HttpHeaders.EMPTY);
+  }
+
+  private MockHttpServletResponse exchange(
+      HttpMethod method, URI uri, byte[] body, HttpHeaders headers) {
     var request =
         MockMvcRequestBuilders.request(method, uri)
             .servletPath(uri.getPath())
+            .headers(headers)
             .principal(() -> "operator")
             .with(
                 each -> {

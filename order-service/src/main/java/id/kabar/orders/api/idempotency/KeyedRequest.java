@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import id.kabar.orders.api.BodyLimit;
 import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
+import id.kabar.orders.api.OrderPaths;
 import id.kabar.orders.api.SecretBodies;
 import id.kabar.support.digest.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
@@ -34,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 @SuppressWarnings("ArrayRecordComponent") // compared by MessageDigest
 record KeyedRequest(String key, byte[] fingerprint, byte[] meaning) {
 
-  static final String HEADER = "Idempotency-Key";
+  static final String HEADER = OrderPaths.IDEMPOTENCY_KEY;
 
   private static final JsonMapper JSON =
       JsonMapper.builder()

@@ -54,10 +54,16 @@ public class OrderCorrections {
     this.clock = clock;
   }
 
-  /** A request always applies, and wins over the rows up to the given end of the shop's outbox. */
+  /**
+   * A request wins over the rows up to the given end of the shop's outbox. It returns to a replaced
+   * address only if a key shows that it is no retry, or if a person has requested it.
+   */
   public Recorded<Order> correct(
-      OrderSelector selector, NewCorrection correction, RowPosition end) {
+      OrderSelector selector, NewCorrection correction, boolean hasKey, RowPosition end) {
     Order order = orders.lock(selector);
+    if (!hasKey && correction.requestedBy() == null) {
+      order.requireNoLateCorrectionTo(correction.address());
+    }
     String number = order.orderNumber();
     RowPosition position =
         number == null || end.id() == null ? end : end.orLater(latest(number).orElse(end));

@@ -4,6 +4,7 @@ import id.kabar.orders.api.InvalidField;
 import id.kabar.orders.api.InvalidRequest;
 import id.kabar.orders.api.Problem;
 import id.kabar.orders.api.ProblemMapper;
+import id.kabar.orders.order.AddressReplaced;
 import id.kabar.orders.order.CustomerErased;
 import id.kabar.orders.order.Mismatch;
 import id.kabar.orders.order.OrderNotFound;
@@ -46,6 +47,7 @@ class OrderProblems implements ProblemMapper {
       case OrderNotFound _ -> Problem.ORDER_NOT_FOUND.detail(detail);
       case OrderNotPaid _ -> Problem.ORDER_NOT_PAID.detail(detail);
       case CustomerErased _ -> Problem.CUSTOMER_ERASED.detail(detail);
+      case AddressReplaced _ -> Problem.FORMER_ADDRESS.detail(detail);
       case WrongOrderNumber _ ->
           new InvalidRequest(List.of(new InvalidField("orderNumber", detail))).getBody();
       case OrderNotPending it -> notPending(it, detail);

@@ -126,7 +126,8 @@ public class OrderRequests {
     return followUps.ship(selector, request.parcel(origin), report);
   }
 
-  public Recorded<Order> correct(@Nullable UUID id, CorrectAddress request, TableEnd end) {
+  public Recorded<Order> correct(
+      @Nullable UUID id, CorrectAddress request, boolean hasKey, TableEnd end) {
     caller.requireWholeShop();
     // Without a row for it, the runbook has support repeat its own.
     if (request.requestedBy() == null && !recovery.keepsChanges()) {
@@ -137,6 +138,7 @@ public class OrderRequests {
         corrections.correct(
             new OrderSelector(id, request.orderNumber(), null),
             request.toNewCorrection(caller.name()),
+            hasKey,
             position);
     String number = corrected.value().orderNumber();
     if (number != null && position.id() != null) {

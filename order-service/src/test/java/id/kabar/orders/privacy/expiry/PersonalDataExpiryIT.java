@@ -439,6 +439,18 @@ class PersonalDataExpiryIT {
     return shop.report("/orders", ORDER, fields);
   }
 
+  @Test
+  void expiredOrderReturnsToAReplacedAddressWithoutAKey() {
+    String order = pay("").text("id");
+    correct("second");
+    correct("third");
+    expireAfter(366);
+
+    correct("second");
+
+    assertThat(shop.get("/orders/" + order).text("customerEmail")).isEqualTo("second@example.com");
+  }
+
   private Response pay(String fields) {
     return shop.report("/payments", ORDER, fields);
   }

@@ -100,6 +100,16 @@ class ReportsIT {
   }
 
   @Test
+  void newRowReturnsToAReplacedAddress() {
+    apply(1, "payment", ORDER);
+    apply(2, "correction", correction("b"));
+    apply(3, "correction", correction("c"));
+
+    assertThat(apply(4, "correction", correction("b"))).isEqualTo(ACCEPTED);
+    assertThat(order().get("customerEmail").asString()).isEqualTo(json("b#@example.com"));
+  }
+
+  @Test
   void cancellationWaitsForItsOrderAndFailsWhileTheNumberIsDisputed() {
     String cancellation = "{'orderNumber': '#'}";
     assertThat(
