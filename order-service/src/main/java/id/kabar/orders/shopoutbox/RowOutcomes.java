@@ -1,13 +1,21 @@
 package id.kabar.orders.shopoutbox;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import id.kabar.orders.intake.origin.RowKey;
 import id.kabar.orders.intake.recovery.RowOutcomeSql;
 import id.kabar.orders.shopoutbox.connection.ShopConnection;
 import id.kabar.orders.shopoutbox.connection.ShopOutboxSettings;
+import id.kabar.support.tasks.PeriodicTasks;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -52,9 +60,15 @@ public class RowOutcomes {
       boolean finished,
       long id,
       long createdMs,
-      String version) {}
+      String version,
+      boolean rejected) {}
 
-  private record Cell(long id, long createdMs, @Nullable String text) {}
+  private record Cell(long id, long createdMs, @Nullable String text) {
+
+    String key() {
+      return new RowKey(id, createdMs).stored();
+    }
+  }
 
   private final ShopOutbox outbox;
   private final JdbcClient jdbc;
@@ -100,28 +114,104 @@ public class RowOutcomes {
       return;
     }
     try {
-      while (outbox.isEnabled() && (added || outbox.keepsOutcomes()) && writeBatch()) {}
+      while (outbox.isEnabled() && (added || outbox.keepsOutcomes())) {
+        List<Due> due = due();
+        if (!writeNew(due) && !retryRejected(due)) {
+          return;
+        }
+      }
     } finally {
       writing.release();
     }
   }
 
-  /** Returns whether more may follow. A row that another transaction holds stays due. */
-  private boolean writeBatch() {
-    List<Due> due =
-        jdbc.sql(RowOutcomeSql.DUE).param("limit", RowOutcomeSql.BATCH).query(Due.class).list();
-    if (due.isEmpty()) {
-      return false;
+  private List<Due> due() {
+    return jdbc.sql(RowOutcomeSql.DUE).param("limit", RowOutcomeSql.BATCH).query(Due.class).list();
+  }
+
+  /** Returns whether more may follow. A row that rejects its outcome delays no other row. */
+  private boolean writeNew(List<Due> due) {
+    List<Due> batch = due.stream().filter(it -> !it.rejected()).toList();
+    try {
+      return !batch.isEmpty() && writeTogether(batch) && batch.size() >= RowOutcomeSql.BATCH;
+    } catch (ShopOutbox.Unavailable failure) {
+      requireRejection(failure);
+      byEvent(batch).forEach(this::writeRowByRow);
+      return true;
     }
+  }
+
+  /** Each row has its own transaction, because a deferred constraint fails only at the commit. */
+  private void writeRowByRow(List<Due> rowsOfEvent) {
+    int written = 0;
+    for (Due row : rowsOfEvent) {
+      try {
+        written += writeToShop(List.of(row)).size();
+      } catch (ShopOutbox.Unavailable failure) {
+        postpone(row, failure);
+      }
+    }
+    if (written == rowsOfEvent.size()) {
+      markWritten(rowsOfEvent);
+    }
+  }
+
+  /**
+   * Throws the first rejection, so the task fails for as long as there is one, and each run causes
+   * only one error in the shop's database. Returns whether more may follow.
+   */
+  private boolean retryRejected(List<Due> due) {
+    boolean progress = false;
+    for (List<Due> rowsOfEvent : byEvent(due.stream().filter(Due::rejected).toList())) {
+      try {
+        if (writeTogether(rowsOfEvent)) {
+          progress = true;
+        } else {
+          PeriodicTasks.markSkipped(); // another instance may be retrying it
+        }
+      } catch (ShopOutbox.Unavailable failure) {
+        postpone(rowsOfEvent.getFirst(), failure);
+        throw failure;
+      }
+    }
+    return progress;
+  }
+
+  private void postpone(Due entry, ShopOutbox.Unavailable failure) {
+    requireRejection(failure);
+    jdbc.sql(RowOutcomeSql.POSTPONE).paramSource(entry).update();
+  }
+
+  private static void requireRejection(ShopOutbox.Unavailable failure) {
+    if (failure.isOutage()) {
+      throw failure;
+    }
+  }
+
+  private static Collection<List<Due>> byEvent(List<Due> rows) {
+    return rows.stream().collect(groupingBy(Due::eventId, LinkedHashMap::new, toList())).values();
+  }
+
+  /** Returns whether it has written any. A row that another transaction holds stays due. */
+  private boolean writeTogether(List<Due> due) {
+    List<Due> written = writeToShop(due);
+    markWritten(written);
+    return !written.isEmpty();
+  }
+
+  private List<Due> writeToShop(List<Due> due) {
     List<Due> written =
         outbox.inTransaction(
             (shop, _) -> outbox.findOutcomeColumn(shop) ? write(shop, due) : List.of());
     added = false;
+    return written;
+  }
+
+  private void markWritten(List<Due> written) {
     jdbc.sql(RowOutcomeSql.WRITTEN)
         .param(written.stream().map(Due::version).toArray(String[]::new))
         .param(written.stream().map(Due::eventId).toArray(UUID[]::new))
         .update();
-    return due.size() >= RowOutcomeSql.BATCH && !written.isEmpty();
   }
 
   private static List<Due> write(ShopConnection shop, List<Due> due) {
@@ -140,13 +230,14 @@ public class RowOutcomes {
 
   /** Reads the rows after an id, in any status. Ignores a value that Kabar has not written. */
   public OutcomePage page(long after) {
-    while (after == 0 && outbox.isEnabled() && writeBatch()) {} // those of an outage of the shop
-    List<Cell> rows =
+    while (after == 0 && outbox.isEnabled() && writeNew(due())) {} // those of an outage of the shop
+    List<Cell> stored =
         outbox.inTransaction(
             (shop, _) ->
                 outbox.findOutcomeColumn(shop)
                     ? shop.sql(RowOutcomeSql.PAGE).param("after", after).query(Cell.class).list()
                     : List.of());
+    List<Cell> rows = withUnwritten(stored);
     rows.forEach(this::keepUnfinished);
     return new OutcomePage(
         words(rows, KIND + " " + ID).map(it -> new EmailOutcome(it[1], it[0])).toList(),
@@ -154,15 +245,28 @@ public class RowOutcomes {
         rows.isEmpty() ? null : rows.getLast().id());
   }
 
+  /** A row that is locked, or has rejected its outcome, may still show an earlier one. */
+  private List<Cell> withUnwritten(List<Cell> rows) {
+    Map<String, String> unwritten = new HashMap<>();
+    jdbc.sql(RowOutcomeSql.UNWRITTEN)
+        .param(rows.stream().map(Cell::key).toArray(String[]::new))
+        .query(
+            row -> {
+              unwritten.put(row.getString("key"), row.getString("text"));
+            });
+    return rows.stream()
+        .map(it -> new Cell(it.id(), it.createdMs(), unwritten.getOrDefault(it.key(), it.text())))
+        .toList();
+  }
+
   /** An erased row is not recovered after a restore, but must still get its final outcome. */
   private void keepUnfinished(Cell row) {
-    String key = new RowKey(row.id(), row.createdMs()).stored();
     words(List.of(row), ATTENTION)
         .forEach(
             it ->
                 jdbc.sql(RowOutcomeSql.ADD_ROWS)
                     .param(new String[] {it[1]})
-                    .param(new String[] {key})
+                    .param(new String[] {row.key()})
                     .update());
   }
 

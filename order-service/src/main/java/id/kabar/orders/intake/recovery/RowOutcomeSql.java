@@ -33,16 +33,39 @@ public final class RowOutcomeSql {
       where o.outcome is null
       """;
 
-  /** Finished emails come first. The text is null if an email no longer needs a person. */
+  /**
+   * Finished emails come first, and {@linkplain #POSTPONE rejected} entries last. The text is null
+   * if an email no longer needs a person.
+   */
   public static final String DUE =
       """
       select event_id, coalesce(outcome || ' ' || event_id, 'attention ' || event_id || ' ' || nullif(attention, '')) as text,
-             outcome is not null as finished, concat(event_id, extract(epoch from changed_at)) as version,
+             outcome is not null as finished, concat(event_id, extract(epoch from changed_at)) as version, rejected,
              cast(split_part(key, '@', 1) as bigint) as id, cast(split_part(key, '@', 2) as bigint) as created_ms
-      from ((select * from row_outcome where due order by changed_at limit :limit)
-            union all
-            (select * from row_outcome where attention_due and not due order by changed_at limit :limit)
+      from (select *
+            from ((select * from row_outcome where due order by changed_at limit :limit)
+                  union all
+                  (select * from row_outcome where attention_due and not due order by changed_at limit :limit)) pending,
+                 lateral (select changed_at > clock_timestamp() as rejected) entry
+            order by rejected, not (due or rejected), changed_at
             limit :limit) oldest, unnest(row_keys) key
+      order by changed_at
+      """;
+
+  /** An entry that a row has rejected stays due. Its future time puts it behind all others. */
+  public static final String POSTPONE =
+      """
+      update row_outcome
+      set changed_at = clock_timestamp() + interval '1 day'
+      where event_id = :eventId and concat(event_id, extract(epoch from changed_at)) = :version
+      """;
+
+  /** The outcomes that some rows should have, but do not have yet. */
+  public static final String UNWRITTEN =
+      """
+      select key, outcome || ' ' || event_id as text
+      from row_outcome, unnest(row_keys) key
+      where due and key = any(cast(? as text[]))
       """;
 
   /** An entry that has changed is due again, because this write may have replaced a newer one. */

@@ -4,6 +4,7 @@ import static id.kabar.orders.shopoutbox.reading.ShopOutboxContract.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import id.kabar.orders.intake.recovery.RowOutcomeSql;
 import id.kabar.orders.shopoutbox.RowOutcomes;
 import id.kabar.orders.shopoutbox.RowOutcomes.EmailAttention;
 import id.kabar.orders.shopoutbox.RowOutcomes.EmailOutcome;
@@ -17,6 +18,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +83,105 @@ interface OutcomeContract extends ShopOutboxSteps {
     assertThat(outcomes(kabar()).page(0).outcomes())
         .extracting(EmailOutcome::outcome)
         .containsExactly("sent", "discarded");
+  }
+
+  @Test
+  default void rejectedOutcomeDelaysNoOtherRowAndFailsTheTaskUntilItIsWritten() {
+    List.of("A", "B", "C", "A").forEach(order -> insert("payment", order, PAID));
+    drain();
+    List<String> events = Stream.of("A", "B", "C").map(it -> eventId(it, "OrderPaid")).toList();
+    shop().execute("update kabar_outbox set error = 'frozen' where id = 1");
+    administer(
+        "alter table kabar_outbox add constraint own check (error is null or outcome is null)");
+    RowOutcomes outcomes = outcomes(kabar());
+    outcomes.add(events.stream().limit(2).map(it -> new EmailOutcome(it, "sent")).toList());
+
+    assertRejected(outcomes);
+    assertThat(column("left(outcome, 4)")).containsExactly(null, "sent", null, "sent");
+
+    outcomes.addAttention(List.of(new EmailAttention(events.get(2), "REJECTED")));
+    assertRejected(outcomes);
+    assertThat(column("left(outcome, 4)")).containsExactly(null, "sent", "atte", "sent");
+    assertRejected(outcomes(kabar())); // as on another instance
+
+    administer("alter table kabar_outbox drop constraint own");
+    outcomes.write();
+    assertThat(column("left(outcome, 4)")).containsExactly("sent", "sent", "atte", "sent");
+  }
+
+  @Test
+  default void recoveryReadsAnOutcomeThatItsRowRejects() {
+    List.of("A", "B").forEach(order -> insert("payment", order, PAID));
+    drain();
+    RowOutcomes outcomes = outcomes(kabar());
+    needAttention(outcomes, eventId("A", "OrderPaid"), "REJECTED");
+    rejectUpdatesOfTheFirstRow();
+    List<EmailOutcome> sent =
+        Stream.of("A", "B").map(it -> new EmailOutcome(eventId(it, "OrderPaid"), "sent")).toList();
+    outcomes.add(sent);
+
+    RowOutcomes.OutcomePage page = outcomes.page(0);
+
+    assertThat(page).isEqualTo(new RowOutcomes.OutcomePage(sent, List.of(), 2L));
+    assertThat(column("left(outcome, 4)")).containsExactly("atte", "sent");
+  }
+
+  @Test
+  default void wholeBatchOfRejectedOutcomesDelaysNoOtherRowAndOneIsRetriedPerRun() {
+    insert("payment", "A", PAID);
+    insert("payment", "B", PAID);
+    drain();
+    rejectUpdatesOfTheFirstRow();
+    RowOutcomes outcomes = outcomes(kabar());
+    outcomes.add(List.of(new EmailOutcome(eventId("A", "OrderPaid"), "sent")));
+    assertRejected(outcomes);
+    api()
+        .sql()
+        .update(
+            """
+            insert into row_outcome (event_id, row_keys, outcome, due, changed_at)
+            select gen_random_uuid(), row_keys, outcome, due, changed_at
+            from row_outcome, generate_series(1, ?) where due
+            """,
+            RowOutcomeSql.BATCH);
+    String versions = "select concat(event_id, changed_at) from row_outcome where due";
+    List<String> before = api().sql().queryForList(versions, String.class);
+    outcomes.addAttention(List.of(new EmailAttention(eventId("B", "OrderPaid"), "REJECTED")));
+
+    assertRejected(outcomes);
+
+    assertThat(column("left(outcome, 4)")).containsExactly(null, "atte");
+    assertThat(api().sql().queryForList(versions, String.class))
+        .hasSameSizeAs(before)
+        .filteredOn(version -> !before.contains(version))
+        .hasSize(1);
+  }
+
+  /** On PostgreSQL, it fails only at the commit. */
+  private void rejectUpdatesOfTheFirstRow() {
+    closing(() -> api().sql().execute("delete from row_outcome where due"));
+    administer(
+        script().equals("mysql.sql")
+            ? """
+                  delimiter //
+                  create trigger own before update on kabar_outbox
+                  for each row if old.id = 1 then signal sqlstate '45000'; end if //
+                  """
+            : """
+                  create or replace function reject() returns trigger language plpgsql as 'begin raise exception ''no''; end';
+                  create constraint trigger own after update on kabar_outbox initially deferred
+                  for each row when (old.id = 1) execute function reject()
+                  """);
+  }
+
+  private static void assertRejected(RowOutcomes outcomes) {
+    assertThatThrownBy(outcomes::write)
+        .isInstanceOfSatisfying(
+            ShopOutbox.Unavailable.class,
+            failure -> {
+              assertThat(failure.isOutage()).isFalse();
+              assertThat(failure.summary()).contains("SQL state");
+            });
   }
 
   @Test
