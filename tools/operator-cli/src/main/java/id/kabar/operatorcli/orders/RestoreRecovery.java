@@ -249,10 +249,6 @@ public record RestoreRecovery(
         if (!unread.hasNonNull("firstId") || unread.get("firstId").asLong() > last) {
           return true;
         }
-      } else if (isReadable(shop)) {
-        Terminal.error(
-            "Kabar cannot tell which rows it has read, because order-service or notification-service is older than 0.14.0. Upgrade all of their instances.");
-        return false;
       }
       if (System.nanoTime() - deadline > 0) {
         Terminal.error(

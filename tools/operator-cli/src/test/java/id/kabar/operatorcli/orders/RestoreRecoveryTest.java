@@ -242,17 +242,6 @@ class RestoreRecoveryTest {
   }
 
   @Test
-  void serviceThatDoesNotShowUnreadRowsFailsAtTheFirstPoll() {
-    shop = UNCHECKED;
-    backlog.addAll(List.of("null", "{}"));
-
-    assertThat(finish("yes", "yes")).isFalse();
-
-    assertThat(steps).containsExactly("question", "question", "poll");
-    assertThat(output.toString(UTF_8)).contains("older than 0.14.0");
-  }
-
-  @Test
   void namesThePauseCommandBeforeTheShopRepeatsAnything() {
     shop = UNCHECKED;
     paused = false;
