@@ -5,11 +5,13 @@ set -euo pipefail
 
 declaration=true
 pause=false
+backup=
 usage() {
   echo 'Usage: restore.sh [--pause] [--declare | --moved | --shop-restored] DATABASE_URL DUMP' >&2
-  echo '--pause, for the notifications database: pause sending until "kabar reconcile --finish-restore".' >&2
+  echo 'A restore of the notifications database pauses sending until "kabar reconcile --finish-restore".' >&2
   echo '--declare, for the notifications database: treat every unsent email as possibly sent.' >&2
-  echo '--moved, for the notifications database: the dump is complete, and Kafka is new.' >&2
+  echo '--moved, for the notifications database: the dump is complete, and Kafka is new. Sending is not paused.' >&2
+  echo '--pause, for the notifications database: pause sending even with --moved.' >&2
   echo "--shop-restored, for the orders database: the shop's outbox has gone back too." >&2
   echo 'Example: restore.sh postgresql://order_service@localhost:5432/orders orders.dump' >&2
   exit 2
@@ -17,6 +19,7 @@ usage() {
 while [[ ${1:-} == --* ]]; do
   case "$1 $declaration" in
     '--pause '*) pause=true ;;
+    '--backup='*) backup=${1#*=} ;; # only "kabar restore" passes this, with the time of its backup
     '--declare true') declaration=declare_ledger_restore ;;
     '--moved true') declaration=declare_move ;;
     '--shop-restored true') declaration=declare_shop_restore ;;
@@ -27,6 +30,8 @@ done
 [ $# -eq 2 ] || usage
 database=$1
 dump=$2
+finish='kabar reconcile --finish-restore'
+[ -z "$backup" ] || finish='kabar restore FILE --continue'
 
 drop_objects() {
   cat <<'SQL'
@@ -168,36 +173,80 @@ end $$;
 SQL
 }
 
-# So that an operator's pause outlasts the table that holds it.
-note_pause() {
+# So that an operator's pause outlasts the table that holds it. A damaged table must not prevent the restore.
+note_pauses() {
   cat <<'SQL'
 do $$
 begin
-  if to_regclass('public.provider') is not null then
-    perform set_config('kabar.paused_by', manual_by, true), set_config('kabar.pause_reason', manual_reason, true)
+  if to_regclass('public.provider_audit') is not null then
+    perform set_config('kabar.paused_by', coalesce(manual_by, 'an operator'), true), set_config('kabar.pause_reason', manual_reason, true)
     from public.provider where manual = 'PAUSED';
+  elsif to_regclass('public.outbox_bucket') is not null then
+    perform set_config('kabar.paused_by', coalesce(operator, 'an operator'), true), set_config('kabar.pause_reason', reason, true)
+    from (select from public.outbox_bucket where paused_at is not null limit 1) paused
+    left join (select * from public.outbox_audit where action = 'pause' order by at desc limit 1) latest on true;
+  end if;
+exception when others then
+  raise warning 'Cannot read whether an operator has paused Kabar, so a pause since the backup is lost: %', sqlerrm;
+end $$;
+SQL
+}
+
+require_notifications() {
+  cat <<'SQL'
+do $$
+begin
+  if to_regclass('public.provider_audit') is null then
+    raise exception '--pause is for the notifications database';
   end if;
 end $$;
 SQL
 }
 
-# A pause in the dump stays. The command recognizes the restore's own pause by the beginning of its operator.
+# The commands end a pause whose operator begins with "the restore of", or whose reason is "restore".
+# Such a pause must therefore not replace another one.
 pause_sending() {
   cat <<'SQL'
+select set_config('kabar.restore', :'restore_name', true), set_config('kabar.finish', :'restore_finish', true);
 do $$
 begin
-  if to_regclass('public.provider') is null then
-    raise exception '--pause is for the notifications database';
+  if to_regclass('public.provider_audit') is null then
+    return;
   end if;
-  with audit as (
+  with pause (operator, reason, age) as (
+    select current_setting('kabar.paused_by', true), current_setting('kabar.pause_reason', true), 1
+    union all
+    select coalesce(manual_by, 'an operator'), coalesce(manual_reason, ''), 2 from public.provider where manual = 'PAUSED'),
+  kept as (
+    select * from pause where operator <> '' and operator not like 'the restore of %' order by reason = 'restore', age limit 1),
+  audit as (
     insert into public.provider_audit (operator, manual, reason)
-    select coalesce(nullif(current_setting('kabar.paused_by', true), ''), 'the restore of notifications'), 'PAUSED',
-           coalesce(nullif(current_setting('kabar.pause_reason', true), ''), 'finish it with `kabar reconcile --finish-restore`')
-    from public.provider where manual <> 'PAUSED'
+    select coalesce(operator, 'the restore of ' || current_setting('kabar.restore')), 'PAUSED',
+           coalesce(reason, format('finish it with `%s`', current_setting('kabar.finish')))
+    from (select) own left join kept on true
+    where age is distinct from 2 -- the dump's pause is already in place
     returning *)
   update public.provider
   set (manual, manual_since, manual_by, manual_reason) = (audit.manual, audit.at, audit.operator, audit.reason)
   from audit;
+  if current_setting('kabar.restore') = 'notifications' then -- "kabar restore" prints its own steps
+    raise info 'Sending is paused. Start the services, and run `%`.', current_setting('kabar.finish');
+  end if;
+end $$;
+SQL
+}
+
+keep_pause_of_relays() {
+  cat <<'SQL'
+do $$
+begin
+  if to_regclass('public.outbox_bucket') is not null and current_setting('kabar.paused_by', true) <> '' then
+    update public.outbox_bucket set paused_at = now();
+    insert into public.outbox_audit (operator, action, selected, count, reason)
+    select current_setting('kabar.paused_by'), 'pause', 'all relays', count(*), nullif(current_setting('kabar.pause_reason'), '')
+    from public.outbox_bucket;
+    raise warning 'The relays are paused by %, and stay paused until `kabar outbox resume`.', current_setting('kabar.paused_by');
+  end if;
 end $$;
 SQL
 }
@@ -233,15 +282,18 @@ trap 'explain_failure "${PIPESTATUS[1]:-}" >&2' ERR
 # If a step fails, psql receives no commit.
 {
   echo 'begin; set statement_timeout = 0; set client_min_messages = warning;'
-  if "$pause"; then note_pause; fi
+  note_pauses
   drop_objects
   load_dump
   check_dump
   audit_restore
   "$declaration"
-  if "$pause"; then pause_sending; fi
+  if "$pause"; then require_notifications; fi
+  if "$pause" || [ "$declaration" != declare_move ]; then pause_sending; fi
+  if [ -n "$backup" ]; then keep_pause_of_relays; fi
   report_dropped_tables
   echo 'commit;'
-} | psql --no-psqlrc --quiet --set=ON_ERROR_STOP=on --output=/dev/null --dbname="$database"
+} | psql --no-psqlrc --quiet --set=ON_ERROR_STOP=on --output=/dev/null --dbname="$database" \
+  --set=restore_name="${backup:-notifications}" --set=restore_finish="$finish"
 
 echo "Restored $dump."

@@ -104,10 +104,14 @@ class OneServerIT extends ServerWithShop {
 
     if (PROOF) {
       awaitRowsWithOutcomeSent(5);
+      kabar("notifications pause --reason runaway");
       // Now with the volumes intact, and a container removed as for a database that cannot start.
       sh("docker compose rm --stop --force notifications-db");
       assertThat(restoreAndAccountForEveryEmail(backup, "newer", "new"))
           .contains("Saved the current state");
+      assertThat(json("notifications status").findValuesAsString("reason"))
+          .as("the restore has kept the later pause")
+          .contains("runaway");
     }
     backUpWithAnInvalidComposeFile();
     assertThat(run("kabar doctor --strict")).satisfies(failsWith("unknown outcome"));

@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class BackupRunbookIT {
 
-  private static final String NOTIFICATIONS = "restore.sh --pause";
+  private static final String NOTIFICATIONS = "restore.sh \"$NOTIFICATIONS_SERVER";
   private static final String ORDERS = "restore.sh \"$ORDERS_SERVER";
   private static final String FINISH = "--finish-restore";
   private static final String FIRST_PROMPT = "is left to redo";
@@ -141,7 +141,7 @@ class BackupRunbookIT {
     kabar.kill(NOTIFICATION);
     kabar.scale(Kabar.RELAY, 0);
     kabar.stop(Kabar.ORDER_SERVICE);
-    String restore = command(NOTIFICATIONS).replace("--pause", "--pause --declare");
+    String restore = command(NOTIFICATIONS).replace("restore.sh", "restore.sh --declare");
     assertThat(run(kabar, restore).output()).contains("create it with databases/notifications.sql");
     execute(kabar, command("-f databases/notifications.sql"));
     execute(kabar, command(ORDERS));

@@ -33,6 +33,14 @@ class RestoreScriptIT {
       insert into note (text) values ('before the backup');
       """;
 
+  private static final String NOTIFICATIONS =
+      """
+      create table ledger_checkpoint as select 'verified' as server;
+      create table provider_audit (at timestamptz default now(), operator text not null, manual text, reason text not null);
+      create table provider as
+      select 'AUTOMATIC' as manual, now() as manual_since, 'ani' as manual_by, 'test' as manual_reason;
+      """;
+
   @TempDir private Path folder;
   private Database orders;
   private Path dump;
@@ -91,32 +99,103 @@ class RestoreScriptIT {
 
   @ParameterizedTest
   @CsvSource({
-    "AUTOMATIC, AUTOMATIC, the restore of notifications",
-    "FORCED, FORCED, the restore of notifications",
-    "PAUSED, AUTOMATIC, before the backup",
-    "AUTOMATIC, PAUSED, after the backup"
+    "'', PAUSED the restore of notifications",
+    "--pause, PAUSED the restore of notifications",
+    "--declare, PAUSED the restore of notifications",
+    "--moved, AUTOMATIC ani",
+    "--moved --pause, PAUSED the restore of notifications"
   })
-  void pausesInTheSameTransactionAndKeepsAnExistingPause(String saved, String current, String by) {
-    assertRejected(restore(orders, dump, "--pause"), "--pause is for the notifications database");
+  void pausesSendingInTheSameTransactionExceptAfterAMove(String options, String expected) {
+    orders.execute(NOTIFICATIONS);
 
-    orders.execute(
-        """
-        create table ledger_checkpoint as select 'verified' as server;
-        create table provider_audit (at timestamptz default now(), operator text, manual text, reason text);
-        create table provider as
-        select '%s' as manual, now() as manual_since, 'before the backup' as manual_by, 'test' as manual_reason;
-        """
-            .formatted(saved));
+    Programs.Result restore =
+        restore(orders, dump(orders), options.isEmpty() ? new String[0] : options.split(" "));
+
+    assertThat(restore.code()).as(restore.text()).isZero();
+    assertThat(orders.texts("select manual || ' ' || manual_by from provider"))
+        .containsExactly(expected);
+    assertThat(restore.text().contains("Sending is paused"))
+        .isEqualTo(expected.startsWith("PAUSED"));
+  }
+
+  /** The reason "restore" and the name of a restore mark the pauses that the commands end. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          FORCED,ani,test                 | FORCED,dewi,test                | the restore of noon,.*--continue`
+          PAUSED,ani,test                 | AUTOMATIC,dewi,test             | ani,test
+          AUTOMATIC,ani,test              | PAUSED,dewi,loop                | dewi,loop
+          AUTOMATIC,ani,test              | PAUSED                          | an operator,
+          AUTOMATIC,ani,test              | PAUSED,dewi,restore             | dewi,restore
+          PAUSED,ani,test                 | PAUSED,dewi,restore             | ani,test
+          PAUSED,ani,restore              | PAUSED,dewi,loop                | dewi,loop
+          PAUSED,the restore of dawn,test | PAUSED,dewi,loop                | dewi,loop
+          PAUSED,the restore of dawn,test | AUTOMATIC,dewi,test             | the restore of noon,.*
+          AUTOMATIC,ani,test              | PAUSED,the restore of dawn,test | the restore of noon,.*
+          """)
+  void keepsThePauseOfAnOperatorButNotOfAnotherRestore(String saved, String current, String kept) {
+    orders.execute(NOTIFICATIONS);
+    command(saved);
     Path backup = dump(orders);
-    orders.execute(
-        "update provider set manual = '%s', manual_by = 'after the backup'".formatted(current));
-    Programs.Result restore = restore(orders, backup, "--declare", "--pause");
+    command(current);
+
+    Programs.Result restore = restore(orders, backup, "--declare", "--backup=noon");
 
     assertThat(restore.code()).as(restore.text()).isZero();
     assertThat(
-            orders.texts(
-                "select concat_ws(' ', server, manual, manual_by) from ledger_checkpoint, provider"))
-        .containsExactly("restored PAUSED " + by);
+            orders.texts("select concat_ws(',', manual, manual_by, manual_reason) from provider"))
+        .singleElement()
+        .asString()
+        .matches("PAUSED," + kept);
+  }
+
+  private void command(String values) {
+    orders.execute(
+        "update provider set (manual, manual_by, manual_reason) = (select v[1], v[2], v[3] from string_to_array('%s', ',') v)"
+            .formatted(values));
+  }
+
+  @Test
+  void replacesADatabaseWhosePauseIsUnreadable() {
+    orders.execute(NOTIFICATIONS);
+    Path backup = dump(orders);
+    orders.execute("alter table provider drop manual_by");
+
+    Programs.Result restore = restore(orders, backup, "--pause");
+
+    assertThat(restore.code()).as(restore.text()).isZero();
+    assertThat(restore.text()).contains("Cannot read whether an operator has paused");
+    assertThat(orders.texts("select manual from provider")).containsExactly("PAUSED");
+  }
+
+  @Test
+  void onlyTheRestoreOfAServerKeepsAPauseOfTheRelays() {
+    assertRejected(restore(orders, dump, "--pause"), "--pause is for the notifications database");
+    orders.execute(
+        """
+        alter table flyway_schema_history add installed_on timestamp default now();
+        create table orders (created_at timestamptz);
+        create table outbox_audit (at timestamptz default clock_timestamp(), operator text, action text, selected text, count int, reason text);
+        create table outbox_bucket as select generate_series(0, 1) as bucket, null::timestamptz as paused_at;
+        """);
+    Path backup = dump(orders);
+    String paused =
+        "select concat_ws(' ', operator, reason, count) from outbox_bucket, outbox_audit where paused_at is not null and action = 'pause'";
+    assertThat(restore(orders, backup, "--backup=noon").code()).isZero();
+    assertThat(orders.texts(paused)).isEmpty();
+    orders.execute(
+        """
+        update outbox_bucket set paused_at = now();
+        insert into outbox_audit (operator, action, reason) values ('ani', 'pause', 'earlier'), ('dewi', 'pause', 'loop');
+        """);
+
+    assertThat(restore(orders, backup, "--backup=noon").text()).contains("kabar outbox resume");
+    assertThat(orders.texts(paused)).containsExactly("dewi loop 2", "dewi loop 2");
+
+    assertThat(restore(orders, backup).code()).isZero();
+    assertThat(orders.texts(paused)).isEmpty();
   }
 
   @ParameterizedTest

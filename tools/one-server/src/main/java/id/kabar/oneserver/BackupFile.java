@@ -15,6 +15,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,11 @@ record BackupFile(Path path, Manifest manifest) {
       Objects.requireNonNull(lineage, "lineage");
       sha256 = Map.copyOf(sha256);
     }
+  }
+
+  /** The time by which messages and the restore's pause name this backup. */
+  Instant time() {
+    return manifest.createdAt().truncatedTo(ChronoUnit.SECONDS);
   }
 
   /** Writes the files under these entry names. */

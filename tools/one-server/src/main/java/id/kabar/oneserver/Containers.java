@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
@@ -143,19 +144,20 @@ record Containers(ServerFolder folder, Compose compose, String whereToLook) {
       try (OutputStream bytes = Files.newOutputStream(dump)) {
         backup.read(database.dumpName(), bytes);
       }
-      restore(database, dump, release, shopRestored);
+      restore(database, dump, backup.time(), release, shopRestored);
     }
   }
 
-  /** The ledger's restore is declared in the same transaction. */
-  private void restore(Database database, Path dump, Release release, boolean shopRestored) {
+  /** In the same transaction, the script declares the ledger's restore and pauses sending. */
+  private void restore(
+      Database database, Path dump, Instant time, Release release, boolean shopRestored) {
     List<String> ofOrders = shopRestored ? List.of("--shop-restored") : List.of();
     String[] command =
         Stream.of(
                 List.of(
                     "bash", "-c", RESTORE_FROM_INPUT, "bash", release.read("databases/restore.sh")),
                 database == Database.NOTIFICATIONS ? List.of("--declare") : ofOrders,
-                List.of(database.url()))
+                List.of("--backup=" + time, database.url()))
             .flatMap(List::stream)
             .toArray(String[]::new);
     check(

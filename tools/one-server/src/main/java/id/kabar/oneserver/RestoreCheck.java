@@ -6,7 +6,6 @@ import id.kabar.serviceclient.ServerFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 
 /**
@@ -63,7 +62,7 @@ public final class RestoreCheck {
     containers.restore(backup, release, work, false);
     return "The backup of %s (Kabar %s) restores. Orders: %s."
         .formatted(
-            Times.exact(backup.manifest().createdAt().truncatedTo(ChronoUnit.SECONDS)),
+            Times.exact(backup.time()),
             backup.manifest().version(),
             containers.query(Database.ORDERS, "select count(*) from public.orders"));
   }

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,17 +23,6 @@ import java.util.stream.Stream;
  * release. It can be repeated after an interruption at any step.
  */
 public final class ServerRestore {
-
-  /** Keeps a pause that was in the backup. Every released version has these columns. */
-  private static final String PAUSE =
-      """
-      with audit as (
-          insert into provider_audit (operator, manual, reason)
-          values ('WHO', 'PAUSED', 'finish it with `kabar restore FILE --continue`') returning *)
-      update provider p
-      set (manual, manual_since, manual_by, manual_reason) = (select manual, at, operator, reason from audit)
-      where p.manual <> 'PAUSED'
-      """;
 
   private static final String SHOP_RESTORED = " with --shop-restored";
 
@@ -68,7 +56,7 @@ public final class ServerRestore {
   }
 
   public Instant backedUpAt() {
-    return backup.manifest().createdAt().truncatedTo(ChronoUnit.SECONDS);
+    return backup.time();
   }
 
   /** What the owner is asked to confirm. */
@@ -77,11 +65,11 @@ public final class ServerRestore {
         "the backup of %s (Kabar %s)"
             .formatted(Times.exact(backedUpAt()), backup.manifest().version());
     String lost =
-        "HTTP reports and pauses since the backup are lost. So is a waiting resend of an email that had been sent or discarded. Kabar recovers only what the shop's table has kept.";
+        "since the backup are lost. So is a waiting resend of an email that had been sent or discarded. Kabar recovers only what the shop's table has kept.";
     return isNew()
-        ? "This sets up and starts Kabar %s in %s from %s. If the old server still runs, first stop its three services, back it up, and run `%s` there. Then restore that backup instead. %s"
+        ? "This sets up and starts Kabar %s in %s from %s. If the old server still runs, first stop its three services, back it up, and run `%s` there. Then restore that backup instead. HTTP reports and pauses %s"
             .formatted(release.version(), folder, source, removeOriginal(), lost)
-        : "%sThis replaces both databases of %s with %s, and starts Kabar %s. %s"
+        : "%sThis replaces both databases of %s with %s, and starts Kabar %s. HTTP reports %s An operator's pause stays if its database is readable."
             .formatted(otherDeployment(), folder, source, release.version(), lost);
   }
 
@@ -198,7 +186,6 @@ public final class ServerRestore {
     return new RestoreRecovery(
         folder.deployment().operator(OperatorApi.NOTIFICATION_SERVICE),
         folder.deployment().operator(OperatorApi.ORDER_SERVICE),
-        pausedBy(),
         tableIsWhole(shopRestored),
         RestoreRecovery.TIMEOUT);
   }
@@ -207,10 +194,7 @@ public final class ServerRestore {
     return !shopRestored && !Release.isNewer("0.5.0", backup.manifest().version());
   }
 
-  /**
-   * No pause in the backup has this operator, not even that of an earlier restore. It is stored and
-   * compared, so its time is not local.
-   */
+  /** It is stored and compared, so its time is not local. */
   private String pausedBy() {
     return RestoreRecovery.PAUSED_BY + backedUpAt();
   }
@@ -234,7 +218,6 @@ public final class ServerRestore {
     try {
       markUnfinished();
       containers.restore(backup, release, backups.work(), shopRestored);
-      containers.query(Database.NOTIFICATIONS, PAUSE.replace("WHO", pausedBy()));
       folder.install(release);
     } catch (ServerFailed | IOException e) {
       throw stoppedBy(e, "Fix the cause and repeat the restore.");

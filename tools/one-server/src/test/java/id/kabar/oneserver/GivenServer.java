@@ -28,6 +28,9 @@ final class GivenServer implements Compose, InstantSource {
   final Map<String, String> databases = new HashMap<>();
   final List<String> steps = new ArrayList<>();
 
+  /** The arguments of each call of Compose. */
+  final List<List<String>> commands = new ArrayList<>();
+
   /** The step that fails. */
   String failing = "";
 
@@ -140,6 +143,7 @@ final class GivenServer implements Compose, InstantSource {
   @Override
   public int run(ServerFolder on, Redirect input, Redirect output, String... arguments) {
     List<String> words = List.of(arguments);
+    commands.add(words);
     if (words.contains("notifications-db") && words.toString().contains("last_backup")) {
       recordedBackups++;
       return failing.equals("record") ? 1 : 0;
@@ -148,13 +152,11 @@ final class GivenServer implements Compose, InstantSource {
         switch (words.getFirst()) {
           case "up" -> words.contains("orders-db") ? "start databases" : "start";
           case "exec" ->
-              words.toString().contains("update provider")
-                  ? "pause"
-                  : "%s %s%s"
-                      .formatted(
-                          words.get(3).replace("bash", "restore"),
-                          words.get(2),
-                          words.contains("--declare") ? " declared" : "");
+              "%s %s%s"
+                  .formatted(
+                      words.get(3).replace("bash", "restore"),
+                      words.get(2),
+                      words.contains("--declare") ? " declared" : "");
           case "restart" -> "restart " + words.getLast();
           default -> words.getFirst();
         };

@@ -47,7 +47,6 @@ class ServerRestoreTest {
             "pg_dump orders-db",
             "restore notifications-db declared",
             "restore orders-db",
-            "pause",
             "duties",
             "start");
     assertThat(server.databases.values()).containsOnly("first");
@@ -60,7 +59,11 @@ class ServerRestoreTest {
     Path file = server.backUp(14);
     server.failing = "start";
     assertThatThrownBy(() -> restore(file)).hasMessageContaining("The data is restored");
-    assertThat(server.steps).endsWith("restore orders-db", "pause", "duties", "start");
+    assertThat(server.steps).endsWith("restore orders-db", "duties", "start");
+    assertThat(server.commands)
+        .filteredOn(words -> words.contains("bash"))
+        .hasSize(2)
+        .allMatch(words -> words.contains("--backup=2026-12-02T00:00:00Z"));
     server.failing = "";
     server.steps.clear();
 
@@ -102,7 +105,7 @@ class ServerRestoreTest {
     Path file = server.backUp(14);
     Path copy = root.resolve("copy");
     server.running = List.of("kabar-staging");
-    server.failing = "pause";
+    server.failing = "restore orders-db";
     assertThatThrownBy(() -> server.restore(file, copy, "1.9.0"))
         .hasMessageContaining("repeat the restore");
 
@@ -114,7 +117,7 @@ class ServerRestoreTest {
   @Test
   void failedPauseStartsNothingAndCannotBeContinued() {
     Path file = server.backUp(14);
-    server.failing = "pause";
+    server.failing = "restore notifications-db declared";
 
     assertThatThrownBy(() -> restore(file)).hasMessageContaining("repeat the restore");
 
@@ -154,8 +157,10 @@ class ServerRestoreTest {
         new ServerRestore(file, root.resolve("new"), server.release("1.9.0"), server, server);
 
     assertThat(List.of(restoreOf(file).plan(), onNewServer.plan()))
-        .allMatch(plan -> plan.contains("HTTP reports and pauses since the backup are lost."))
         .allMatch(plan -> plan.contains("a waiting resend"));
+    assertThat(onNewServer.plan()).contains("HTTP reports and pauses since the backup are lost.");
+    assertThat(restoreOf(file).plan())
+        .contains("HTTP reports since the backup are lost.", "An operator's pause stays");
   }
 
   @Test

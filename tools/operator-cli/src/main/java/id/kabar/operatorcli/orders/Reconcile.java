@@ -95,7 +95,6 @@ public final class Reconcile implements Callable<Integer> {
           new RestoreRecovery(
               deployment.operator(OperatorApi.NOTIFICATION_SERVICE),
               deployment.operator(OperatorApi.ORDER_SERVICE),
-              RestoreRecovery.PAUSED_BY,
               /* tableIsWhole= */ true,
               waitSeconds == 0 ? RestoreRecovery.TIMEOUT : Duration.ofSeconds(waitSeconds));
       if (recovery.await()

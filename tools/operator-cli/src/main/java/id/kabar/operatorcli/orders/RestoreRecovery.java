@@ -17,19 +17,14 @@ import tools.jackson.databind.JsonNode;
 /**
  * The part of a restore in which the services run. It keeps no state, so it can be repeated.
  *
- * @param pausedBy how the operator of the restore's own pause begins
  * @param tableIsWhole false if the shop's table has gone back too, or was written by a version that
  *     kept no corrections, erasures and outcomes in it
  * @param timeout of each wait
  */
 public record RestoreRecovery(
-    ServiceClient notifications,
-    ServiceClient orders,
-    String pausedBy,
-    boolean tableIsWhole,
-    Duration timeout) {
+    ServiceClient notifications, ServiceClient orders, boolean tableIsWhole, Duration timeout) {
 
-  /** How {@code kabar restore} and restore.sh begin the name of their pause's operator. */
+  /** How restore.sh begins the name of its pause's operator, also for {@code kabar restore}. */
   public static final String PAUSED_BY = "the restore of ";
 
   public static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -312,13 +307,12 @@ public record RestoreRecovery(
     printStep(5);
   }
 
-  private boolean isOwnPause(JsonNode sending) {
+  private static boolean isOwnPause(JsonNode sending) {
     return isPausedForRestore(sending) || (isPaused(sending) && !isPausedByOperator(sending));
   }
 
-  /** Or by an earlier restore. */
-  private boolean isPausedByOperator(JsonNode sending) {
-    return isPaused(sending) && !text(sending, "manualBy").startsWith(pausedBy);
+  private static boolean isPausedByOperator(JsonNode sending) {
+    return isPaused(sending) && !text(sending, "manualBy").startsWith(PAUSED_BY);
   }
 
   private static boolean isPausedForRestore(JsonNode sending) {

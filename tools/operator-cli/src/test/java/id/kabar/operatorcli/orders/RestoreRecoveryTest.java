@@ -391,15 +391,24 @@ class RestoreRecoveryTest {
     assertThat(recovery().hadUncheckedPeriod()).isTrue();
   }
 
-  @ParameterizedTest
-  @CsvSource({"dewi", "the restore of 2026-12-01T00:00:00Z"})
-  void asksUnderThePauseOfAnOperatorOrOfAnEarlierRestoreAndKeepsIt(String operator) {
-    pausedBy = operator;
+  @Test
+  void asksUnderThePauseOfAnOperatorAndKeepsIt() {
+    pausedBy = "dewi";
 
     assertThat(finish("yes")).isTrue();
 
     assertThat(steps).containsExactly("question", DECLARE, "backup");
-    assertThat(output.toString(UTF_8)).contains("Sending is paused by " + operator);
+    assertThat(output.toString(UTF_8)).contains("Sending is paused by dewi");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"the restore of notifications", "the restore of 2026-12-01T00:00:00Z"})
+  void endsThePauseOfTheScriptOrOfAnInterruptedRestore(String operator) {
+    pausedBy = operator;
+
+    assertThat(finishScript(false)).isTrue();
+
+    assertThat(steps).containsExactly(RESUME, "backup");
   }
 
   @Test
@@ -423,7 +432,7 @@ class RestoreRecoveryTest {
   private RestoreRecovery recovery() {
     var client =
         ServiceClient.of(URI.create("http://localhost:" + services.getAddress().getPort()));
-    return new RestoreRecovery(client, client, OWN, tableIsWhole, timeout);
+    return new RestoreRecovery(client, client, tableIsWhole, timeout);
   }
 
   private void respond(HttpExchange exchange) throws IOException {
