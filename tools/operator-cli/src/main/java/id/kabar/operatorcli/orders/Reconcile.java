@@ -104,7 +104,7 @@ public final class Reconcile implements Callable<Integer> {
         return 0;
       }
       Terminal.caution(
-          "The restore has not finished, and any pause stays. To finish, run `./kabar reconcile --finish-restore` again.");
+          "Any pause stays. To finish a restore, run `./kabar reconcile --finish-restore` again.");
       return 1;
     }
   }

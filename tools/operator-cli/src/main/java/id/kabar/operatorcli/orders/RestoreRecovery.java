@@ -8,6 +8,7 @@ import id.kabar.serviceclient.Polling;
 import id.kabar.serviceclient.ServiceClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,20 +63,56 @@ public record RestoreRecovery(
     backlog.printRows();
     if (!complete) {
       backlog.faults().forEach(fault -> Terminal.caution("%s", fault));
-      Terminal.error(
-          "The data is restored, but reconciliation has not caught up. `./kabar reconcile --wait 120` shows why.");
-    } else {
-      Terminal.good(
+      Terminal.error("Reconciliation has not caught up. `./kabar reconcile --wait 120` shows why.");
+    } else if (hasSignOfRestore(report)) {
+      printVerified(
+          report,
           hadUncheckedPeriod(backlog.json())
-              ? "The ledger is verified, and has every event of the backup."
-              : "The ledger is verified, and no event is missing from the backup or the shop's outbox.");
+              ? "has every event of the backup"
+              : "no event is missing from the backup or the shop's outbox");
       if (backlog.json().hasNonNull("unchecked")) {
         Terminal.caution("%s", backlog.uncheckedPeriod());
       }
       printRecovered(backlog.json());
+    } else {
+      printVerified(report, "no event is missing");
     }
     printUnsent(report.at("/balance/waiting").asLong(0));
     return complete;
+  }
+
+  /** Either database has recorded a recent restore, or sending is paused for one. */
+  private boolean hasSignOfRestore(JsonNode report) {
+    JsonNode shop = report.path("shopOutbox");
+    return isOwnPause(sending())
+        || shop.hasNonNull("restoredTo")
+        || hadUncheckedPeriod(shop)
+        || ledgerLostData();
+  }
+
+  /** Claims success only if no known report is without its email. */
+  private static void printVerified(JsonNode report, String success) {
+    List<String> cautions = new ArrayList<>();
+    if (report.at("/shopOutbox/failed").asLong(0) > 0) {
+      cautions.add(
+          "Failed rows in the shop's outbox: %s. Their customers may have no email."
+              .formatted(report.at("/shopOutbox/failed")));
+    }
+    if (report.at("/rejectedReports/open").asLong(0) > 0) {
+      cautions.add(
+          "Rejected reports: %s. They have caused no email; see `./kabar rejected`."
+              .formatted(report.at("/rejectedReports/open")));
+    }
+    if (report.hasNonNull("gap")) {
+      cautions.add(
+          "Some events expired before they were reconciled; `./kabar reconcile` names their period.");
+    }
+    if (cautions.isEmpty()) {
+      Terminal.good("The ledger is verified, and %s.", success);
+    } else {
+      Terminal.info("The ledger is verified.");
+      cautions.forEach(caution -> Terminal.caution("%s", caution));
+    }
   }
 
   private void printRecovered(JsonNode shop) {
@@ -151,6 +188,12 @@ public record RestoreRecovery(
    * @param operator returns the answer to a prompt, in lower case
    */
   public boolean finish(UnaryOperator<String> operator, Runnable backUp) {
+    if (!hasSignOfRestore(notifications.get("/reconciliation"))) {
+      Terminal.caution(
+          "Kabar has no record of a restore in the last %s days, so nothing was changed. A failover may leave no record; after one, follow docs/operations/moves-and-failovers.md.",
+          UNNAMED_PERIOD.toDays());
+      return true;
+    }
     JsonNode shop = shop();
     if (!keptAll(shop)) {
       printStep(1);

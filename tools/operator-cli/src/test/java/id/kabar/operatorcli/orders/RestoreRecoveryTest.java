@@ -57,6 +57,7 @@ class RestoreRecoveryTest {
   private volatile String pauseReason = "a reason";
   private volatile String ledger = "'verified':true,'lastRewindAt':'" + Instant.now() + "'";
   private volatile String unread = "{}";
+  private volatile String otherFields = "";
   private volatile boolean emailsRemain = true;
   private boolean tableIsWhole = true;
   private Duration timeout = Duration.ofMinutes(1);
@@ -109,15 +110,71 @@ class RestoreRecoveryTest {
   }
 
   @Test
-  void oldFailedRowIsOnlyAStepThatRemains() {
-    shop = KEEPS_ALL + ",'failed':1";
+  void saysThatNoEventIsMissingIfNothingHasFailed() {
+    assertThat(recovery().await()).isTrue();
+
+    assertThat(output.toString(UTF_8)).contains("no event is missing");
+  }
+
+  @Test
+  void failedRowsAreNamedAndRemainAsAStep() {
+    shop = KEEPS_ALL + ",'failed':42";
 
     assertThat(recovery().await()).isTrue();
     assertThat(finish()).isTrue();
 
     assertThat(output.toString(UTF_8))
-        .containsSubsequence("no event is missing", "has finished", "dismiss the failed rows")
-        .doesNotContain("may have no email");
+        .containsSubsequence(
+            "Failed rows in the shop's outbox: 42.", "has finished", "dismiss the failed rows")
+        .doesNotContain("no event is missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'rejectedReports':{'open':3},                                    | Rejected reports: 3.
+          'gap':{'from':'2026-11-01T00:00:00Z','to':'2026-11-02T00:00:00Z'}, | expired before they were reconciled
+          """)
+  void otherReportsWithoutAnEmailAreNamedToo(String field, String caution) {
+    otherFields = field;
+
+    assertThat(recovery().await()).isTrue();
+
+    assertThat(output.toString(UTF_8)).contains(caution).doesNotContain("no event is missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, ''", "true, ''", "false, 2020-01-01T00:00:00Z"})
+  void withoutARestoreNothingIsAskedOrFinished(boolean pausedByOperator, String oldRewind) {
+    shop = "'keepsChanges':false";
+    ledger = "'verified':true" + (oldRewind.isEmpty() ? "" : ",'lastRewindAt':'" + oldRewind + "'");
+    paused = pausedByOperator;
+    pausedBy = "dewi";
+
+    assertThat(recovery().await()).isTrue();
+    assertThat(finish("yes")).isTrue();
+
+    assertThat(steps).isEmpty();
+    assertThat(output.toString(UTF_8))
+        .contains("no record of a restore")
+        .doesNotContain("has finished", "the backup", "Recovered");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void restoreOfEitherDatabaseIsFinishedAlsoAfterAManualResume(boolean ofOrders) {
+    paused = false;
+    if (ofOrders) {
+      shop = KEEPS_ALL + ",'restoredTo':'2026-12-01T00:00:00Z'";
+      ledger = "'verified':true";
+    }
+
+    assertThat(finish()).isTrue();
+
+    assertThat(output.toString(UTF_8)).contains("The restore has finished");
   }
 
   @Test
@@ -459,10 +516,10 @@ class RestoreRecoveryTest {
           case "/waiting-emails" -> "{'mayHaveBeenSent':4}";
           case "/reconciliation" ->
               """
-              {'state':'OK','lastRunAt':%s,'ledger':{%s},
+              {%s'state':'OK','lastRunAt':%s,'ledger':{%s},
                'balance':{'missing':0,'unread':0,'waiting':%s},'shopOutbox':%s}
               """
-                  .formatted(System.nanoTime(), ledger, emailsRemain ? 6 : 0, table);
+                  .formatted(otherFields, System.nanoTime(), ledger, emailsRemain ? 6 : 0, table);
           default -> "{}";
         };
     try (exchange) {
