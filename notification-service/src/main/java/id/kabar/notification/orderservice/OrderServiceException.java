@@ -16,7 +16,7 @@ public final class OrderServiceException extends RuntimeException implements Kno
   }
 
   OrderServiceException(int status, String message, @Nullable String problem) {
-    this(status, message, problem, status == 401 || status == 403 || status == 403);
+    this(status, message, problem, status == 401 || status == 403);
   }
 
   private OrderServiceException(
