@@ -4,7 +4,7 @@ import { shortTime } from './format.js';
 import { request, root } from './session.js';
 
 /** @typedef {{code: string | null, problem: string, detail: string, fix: string, atProvider?: boolean}} Cause */
-/** @typedef {{state: string, since: string | null, searchIncomplete: boolean, latestEmailsFailed?: boolean, causes: Cause[]}} Flow */
+/** @typedef {{state: string, since: string | null, searchIncomplete: boolean, latestEmailsFailed?: boolean, onlyTasksFail?: boolean, causes: Cause[]}} Flow */
 
 const INTERVAL_MILLIS = 5000;
 
@@ -22,6 +22,9 @@ const WORDS = {
   },
 };
 
+/** Replaces the words of UNKNOWN. Most tasks, such as pruning, delay no email. @type {typeof WORDS[string]} */
+const TASK_FAILS = { tone: 'wait', headline: 'A background task fails', effect: 'Kabar knows of no delayed emails.' };
+
 /** Replaces the words of a state that has no banner. @type {typeof WORDS[string]} */
 const LATEST_FAILED = { tone: 'plain', headline: 'The provider did not accept the latest emails, to three or more recipients' };
 
@@ -36,9 +39,9 @@ export let latestFlow = { ...NO_RESPONSE, state: '' };
 /** @param {Flow} flow */
 function show(flow) {
   if (JSON.stringify(flow) === JSON.stringify(latestFlow)) return; // a screen reader announces every change
-  const { state, since, searchIncomplete, latestEmailsFailed, causes } = flow;
+  const { state, since, searchIncomplete, latestEmailsFailed, onlyTasksFail, causes } = flow;
   const problems = causes.map(cause => `${cause.problem}. `);
-  const words = WORDS[state] ?? WORDS.UNKNOWN;
+  const words = onlyTasksFail ? TASK_FAILS : WORDS[state] ?? WORDS.UNKNOWN;
   const { tone, headline, effect } = latestEmailsFailed && !words.effect ? LATEST_FAILED : words;
   document.body.classList.toggle('search-incomplete', searchIncomplete);
   for (const line of document.querySelectorAll('.flow')) {

@@ -119,7 +119,7 @@ class DeadLetterCopiesIT extends RunningService {
   void failingTasksAppearInDoctorWithoutCustomerDataAndRecover(CapturedOutput log) {
     jdbc.sql(
             """
-            delete from expected_event; -- another test's missing event would be a delay, which the overview shows instead
+            delete from expected_event; -- another test's missing event would make the state DELAYED
             revoke delete on attention_outcome from current_user;
             create function refuse_mark() returns trigger language plpgsql as $$ begin raise 'not for ani@example.com'; end $$;
             create trigger refuse_mark before update of dead_letter_offset on dead_letter for each row execute function refuse_mark();

@@ -50,13 +50,16 @@ record ArrivalConditions(
       table = shopOutbox();
     } catch (OrderServiceException e) {
       found.add(orderService(true).delaying(null, e.getMessage()));
+      ofOwnTasks().ifPresent(found::add);
       return found; // reconciliation fails for the same cause
     }
     found.addAll(ofShopOutbox(table));
     found.add(orderService(false));
     found.add(reconciliation());
-    if (table.problem() == null) { // tasks fail for the same cause
+    if (table.problem() == null) {
       found.add(ofTasks(requireNonNullElse(table.failingTasks(), List.of())));
+    } else { // order-service's tasks fail for the same cause
+      ofOwnTasks().ifPresent(found::add);
     }
     found.addAll(ofOutbox());
     if (!listening.holds()) { // one incident for one cause
@@ -81,6 +84,11 @@ record ArrivalConditions(
     Optional<String> failure = events.reconciliationFailure();
     String cause = failure.map(why -> effect + " " + why).orElse(effect);
     return new Observation(Alert.RECONCILIATION_FAILING, failure.isPresent(), effect, cause, null);
+  }
+
+  /** Empty unless one fails, because they cannot show that those of order-service work. */
+  private Optional<Observation> ofOwnTasks() {
+    return Optional.of(ofTasks(List.of())).filter(Observation::holds);
   }
 
   private Observation ofTasks(List<String> ofOrderService) {

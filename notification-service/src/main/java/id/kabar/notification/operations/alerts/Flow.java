@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param latestEmailsFailed whether the provider has accepted no customer's email since it refused,
  *     deferred or did not respond to three recipients' emails. Mistyped addresses look the same, so
  *     this alone is no delay.
- * @param causes empty for the role support
+ * @param onlyTasksFail whether the state is UNKNOWN only because a periodic task keeps failing
+ * @param causes the delays, and then the doubts; empty for the role support
  */
 record Flow(
     State state,
     @Nullable Instant since,
     boolean searchIncomplete,
     boolean latestEmailsFailed,
+    boolean onlyTasksFail,
     List<Cause> causes) {
 
   /** How long an event or email may wait. As in the Prometheus rule OutboxNotPublishing. */
@@ -56,6 +59,10 @@ record Flow(
   record Cause(
       @Nullable Alert code, String problem, String detail, String fix, boolean atProvider) {
 
+    boolean doubt() {
+      return code != null && DOUBTS.contains(code);
+    }
+
     private static Cause of(Observation observed) {
       Alert alert = observed.alert();
       var delay =
@@ -67,6 +74,9 @@ record Flow(
   /** Unlike an incident, the answer follows each observation at once. */
   static Flow of(List<Observation> observed, boolean complete, boolean failed, Instant now) {
     List<Observation> delays = observed.stream().filter(each -> each.delay() != null).toList();
+    List<Observation> doubts =
+        observed.stream().filter(each -> DOUBTS.contains(each.alert()) && each.holds()).toList();
+    List<Cause> causes = Stream.concat(delays.stream(), doubts.stream()).map(Cause::of).toList();
     if (!delays.isEmpty()) {
       return new Flow(
           State.DELAYED,
@@ -76,22 +86,21 @@ record Flow(
                   .toList()),
           delays.stream().map(Observation::alert).anyMatch(BEFORE_SEARCH::contains),
           failed,
-          delays.stream().map(Cause::of).toList());
+          false,
+          causes);
     }
-    List<Cause> doubts =
-        observed.stream()
-            .filter(each -> DOUBTS.contains(each.alert()) && each.holds())
-            .map(Cause::of)
-            .toList();
-    return doubts.isEmpty()
-        ? new Flow(complete ? State.FLOWING : State.PARTLY_CHECKED, null, false, failed, doubts)
-        : new Flow(State.UNKNOWN, now, false, failed, doubts);
+    if (doubts.isEmpty()) {
+      return new Flow(
+          complete ? State.FLOWING : State.PARTLY_CHECKED, null, false, failed, false, causes);
+    }
+    boolean onlyTasks = doubts.stream().allMatch(each -> each.alert() == Alert.TASK_FAILING);
+    return new Flow(State.UNKNOWN, now, false, failed, onlyTasks, causes);
   }
 
   static Flow unknown(Instant since, String detail) {
     String fix = "Check notification-service's database, and read the service's log.";
     var cause = new Cause(null, "The check did not complete", detail, fix, false);
-    return new Flow(State.UNKNOWN, since, true, false, List.of(cause));
+    return new Flow(State.UNKNOWN, since, true, false, false, List.of(cause));
   }
 
   /** An outage keeps its beginning, even if its cause changes or records no time. */
@@ -100,11 +109,12 @@ record Flow(
             && since != null
             && previous.since != null
             && previous.since.isBefore(since)
-        ? new Flow(state, previous.since, searchIncomplete, latestEmailsFailed, causes)
+        ? new Flow(
+            state, previous.since, searchIncomplete, latestEmailsFailed, onlyTasksFail, causes)
         : this;
   }
 
   Flow withoutCauses() {
-    return new Flow(state, since, searchIncomplete, latestEmailsFailed, List.of());
+    return new Flow(state, since, searchIncomplete, latestEmailsFailed, onlyTasksFail, List.of());
   }
 }

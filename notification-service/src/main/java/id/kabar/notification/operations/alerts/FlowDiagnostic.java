@@ -40,7 +40,12 @@ record FlowDiagnostic(FlowMonitor monitor, Messages messages) implements Diagnos
                       ? failed
                       : "Kabar has found no delay between the shop and the provider."));
       case DELAYED -> findings("Emails are delayed", flow);
-      case UNKNOWN -> findings("Kabar cannot tell whether emails are being sent", flow);
+      case UNKNOWN ->
+          findings(
+              flow.onlyTasksFail()
+                  ? "No delay is known, but a background task fails"
+                  : "Kabar cannot tell whether emails are being sent",
+              flow);
       case PARTLY_CHECKED ->
           List.of(
               Finding.warning(
@@ -55,8 +60,10 @@ record FlowDiagnostic(FlowMonitor monitor, Messages messages) implements Diagnos
     return flow.causes().stream()
         .map(
             cause -> {
-              String message =
-                  start + " " + cause.problem() + ". " + StringUtils.capitalize(cause.detail());
+              String problem = cause.problem() + ". " + StringUtils.capitalize(cause.detail());
+              // Kabar does not know whether a doubt has caused the delay.
+              boolean besideDelay = cause.doubt() && flow.state() == Flow.State.DELAYED;
+              String message = besideDelay ? problem : start + " " + problem;
               return RATED_ELSEWHERE.contains(cause.code())
                   ? Finding.warning(message, cause.fix())
                   : Finding.error(message, cause.fix());

@@ -117,6 +117,7 @@ class Messages {
           BOUNCES_UNREADABLE ->
           "Some customers may have got no email";
       case BACKUP_OVERDUE -> "Customers are not affected, but Kabar's data is at risk";
+      case TASK_FAILING -> "A background task fails";
       case FALLBACK_ACTIVE -> "Customers' emails go through the fallback provider";
       case EMAILS_LATE,
           EVENTS_UNREAD,
@@ -130,8 +131,7 @@ class Messages {
           KAFKA_UNAVAILABLE,
           SHOP_OUTBOX_LATE,
           SHOP_OUTBOX_UNREADABLE,
-          RECONCILIATION_FAILING,
-          TASK_FAILING ->
+          RECONCILIATION_FAILING ->
           "Customers' emails " + (observation.delay() == null ? "may be" : "are") + " delayed";
     };
   }

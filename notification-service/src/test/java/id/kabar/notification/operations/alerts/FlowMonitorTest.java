@@ -113,7 +113,7 @@ class FlowMonitorTest {
           unread,             DELAYED,        EVENTS_UNREAD,             90, false, ERROR
           send-loop overdue,  DELAYED,        SEND_LOOP_FAILING,          0, false, ERROR
           listener unread,    DELAYED,        LISTENER_FAILING,           0, false, ERROR
-          unpublished failing,DELAYED,        OUTBOX_LATE,               90, false, ERROR
+          unpublished,        DELAYED,        OUTBOX_LATE,               90, false, ERROR
           unpublished no-kafka,DELAYED,       KAFKA_UNAVAILABLE,         90, false, ERROR
           no-kafka,           FLOWING,        ,                            , false, OK
           late-rows,          DELAYED,        SHOP_OUTBOX_LATE,          90, true,  WARNING
@@ -124,7 +124,6 @@ class FlowMonitorTest {
           failing,            UNKNOWN,        RECONCILIATION_FAILING,     0, false, ERROR
           task,               UNKNOWN,        TASK_FAILING,               0, false, WARNING
           orders-task,        UNKNOWN,        TASK_FAILING,               0, false, WARNING
-          task no-connection, DELAYED,        ORDER_SERVICE_UNAVAILABLE,  0, true,  ERROR
           no-database,        UNKNOWN,        ,                           0, true,  ERROR
           disabled,           PARTLY_CHECKED, ,                            , false, WARNING
           disabled pause,     DELAYED,        SENDING_SUSPENDED,         90, false, WARNING
@@ -147,6 +146,7 @@ class FlowMonitorTest {
                 seconds == null ? null : START.minusSeconds(seconds),
                 incomplete,
                 faults.contains("refused"),
+                cause == Alert.TASK_FAILING,
                 List.of()));
     assertThat(flow.causes().stream().map(Flow.Cause::code).filter(Objects::nonNull))
         .containsExactlyElementsOf(Stream.ofNullable(cause).toList());
@@ -168,6 +168,57 @@ class FlowMonitorTest {
     Stream.of(faults.split(" ", -1)).forEach(this::given);
 
     assertThat(monitor.current().causes()).map(Flow.Cause::atProvider).containsExactly(atProvider);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "three-refused task,  EMAILS_LATE,               TASK_FAILING",
+    "pause orders-task,   SENDING_SUSPENDED,         TASK_FAILING",
+    "no-connection task,  ORDER_SERVICE_UNAVAILABLE, TASK_FAILING",
+    "no-grant task,       SHOP_OUTBOX_UNREADABLE,    TASK_FAILING",
+    "unpublished failing, OUTBOX_LATE,               RECONCILIATION_FAILING"
+  })
+  void delayHidesNoDoubt(String faults, Alert delay, Alert doubt) {
+    Stream.of(faults.split(" ", -1)).forEach(this::given);
+
+    assertThat(monitor.current().state()).isEqualTo(Flow.State.DELAYED);
+    assertThat(monitor.current().causes()).map(Flow.Cause::code).containsExactly(delay, doubt);
+    assertThat(new FlowDiagnostic(monitor, messages).run())
+        .map(Finding::message)
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("Emails are delayed"),
+            second -> assertThat(second).startsWith(doubt.problem()));
+  }
+
+  @Test
+  void failingTaskClaimsNoDelay() {
+    given("task");
+
+    assertThat(ofArrival.observe())
+        .filteredOn(Observation::holds)
+        .flatMap(each -> List.of(messages.about(each, START, 0), messages.reminder(each)))
+        .hasSize(2)
+        .allSatisfy(
+            text ->
+                assertThat(text).asString().contains("background task").doesNotContain("delay"));
+    assertThat(new FlowDiagnostic(monitor, messages).run().getFirst().message())
+        .startsWith("No delay is known, but a background task fails");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "task, true",
+    "orders-task disabled, true",
+    "task failing, false",
+    "task pause, false",
+    "task no-database, false",
+    "none, false"
+  })
+  void supportLearnsWhetherOnlyATaskFails(String faults, boolean expected) {
+    Stream.of(faults.split(" ", -1)).forEach(this::given);
+
+    assertThat(JsonMapper.shared().writeValueAsString(monitor.current().withoutCauses()))
+        .contains("\"onlyTasksFail\":" + expected);
   }
 
   @Test
@@ -268,7 +319,7 @@ class FlowMonitorTest {
 
     assertThat(ofArrival.observe())
         .extracting(Observation::alert)
-        .doesNotContain(Alert.SHOP_OUTBOX_LATE);
+        .doesNotContain(Alert.SHOP_OUTBOX_LATE, Alert.TASK_FAILING);
   }
 
   @Test

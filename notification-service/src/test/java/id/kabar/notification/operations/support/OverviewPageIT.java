@@ -94,6 +94,39 @@ class OverviewPageIT extends ServiceWithWebhooks {
   }
 
   @Test
+  void failingTaskClaimsNoDelayAndAppearsBesideOne() throws IOException {
+    open("agent");
+    givenFlow("{ state: 'UNKNOWN', onlyTasksFail: true, causes: [] }");
+
+    browser.shows("#flow", "A background task fails");
+    assertThat(browser.text("#flow")).contains("Tell the operator").doesNotContain("may", "expire");
+    browser.assertAccessible("failing-task");
+
+    open("operator");
+    givenFlow(
+        """
+        { state: 'DELAYED', causes: [
+          { code: 'EMAILS_LATE', problem: 'Emails wait too long', detail: 'Late emails: 4.', fix: '' },
+          { code: 'TASK_FAILING', problem: 'A periodic task keeps failing', detail: 'Redrives.redrive', fix: '' }] }
+        """);
+
+    browser.shows("#causes", "Redrives.redrive");
+    assertThat(browser.text("#causes")).contains("Late emails: 4.");
+    assertThat(browser.text("#flow")).contains("Emails are delayed");
+    assertThat(browser.text("#stages")).containsOnlyOnce("Held up here");
+    browser.assertAccessible("delay-and-failing-task");
+  }
+
+  private void givenFlow(String flow) {
+    browser.run(
+        """
+        const send = fetch;
+        window.fetch = async (url, options) => url.endsWith('/flow') ? Response.json(%s) : send(url, options);
+        """
+            .formatted(flow));
+  }
+
+  @Test
   void stagesShowWhatWaitsWhateverItsAgeAndUnknownAfterAFailedRequest() {
     open("operator");
     browser.run(
