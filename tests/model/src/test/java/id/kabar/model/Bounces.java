@@ -7,7 +7,7 @@ import id.kabar.model.SimulatedProvider.Message;
 import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.provider.bounces.MailboxAction;
-import java.time.Duration;
+import id.kabar.notification.recovery.deliveryreports.MailboxReports;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class Bounces {
 
   /** As every instance does after its start. */
   void read() {
-    Instant since = world.time.instant().minus(Duration.ofDays(3));
+    Instant since = world.time.instant().minus(MailboxReports.LOOK_BACK);
     mailbox.stream().filter(report -> report.at().isAfter(since)).forEach(this::read);
   }
 

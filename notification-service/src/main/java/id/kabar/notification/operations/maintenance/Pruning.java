@@ -1,5 +1,6 @@
 package id.kabar.notification.operations.maintenance;
 
+import id.kabar.notification.recovery.deliveryreports.MailboxReports;
 import id.kabar.notification.settings.NotificationSettings;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.support.database.SqlFile;
@@ -60,7 +61,14 @@ public class Pruning {
     for (int batch = 0; batch < BATCHES_PER_RUN; batch++) {
       int rows =
           statements.update(
-              sql, Map.of("retention", retention.toString(), "batch", settings.pruneBatch()));
+              sql,
+              Map.of(
+                  "retention",
+                  retention.toString(),
+                  "batch",
+                  settings.pruneBatch(),
+                  "lookBack",
+                  MailboxReports.LOOK_BACK.toString()));
       if (rows == 0) {
         break;
       }

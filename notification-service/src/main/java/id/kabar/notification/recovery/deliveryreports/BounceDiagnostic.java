@@ -4,6 +4,7 @@ import id.kabar.notification.provider.bounces.BounceMailbox;
 import id.kabar.notification.restore.LedgerCheckpoints;
 import id.kabar.operators.diagnostics.Diagnostic;
 import id.kabar.operators.diagnostics.Finding;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -28,10 +29,27 @@ record BounceDiagnostic(
   }
 
   private Finding ofMailbox() {
-    if (!reports.wasPolled() || ledger.isBeingChecked()) {
+    if (ledger.isBeingChecked()) {
       return Finding.warning(
           "The mailbox is not being read yet. After a start or a restore, Kabar first checks its ledger.",
           "Check again in a minute. `kabar reconcile` shows what that check waits for.");
+    }
+    return reports.stalledSince().map(BounceDiagnostic::ofStall).orElseGet(this::ofLatestPoll);
+  }
+
+  private static Finding ofStall(Instant since) {
+    return Finding.warning(
+        "Reading the mailbox has made no progress since "
+            + since.truncatedTo(ChronoUnit.SECONDS)
+            + ", so new bounces may be missing.",
+        "Check the mail server and notification-service's log. If this lasts, restart the service.");
+  }
+
+  private Finding ofLatestPoll() {
+    if (!reports.wasPolled()) {
+      return Finding.warning(
+          "The first poll of the mailbox has not ended yet. It reads the bounces of 30 days.",
+          "Check again in a minute.");
     }
     return reports
         .failure()

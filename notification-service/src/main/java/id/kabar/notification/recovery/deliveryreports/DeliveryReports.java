@@ -46,10 +46,9 @@ class DeliveryReports {
       SqlFile.read(DeliveryReports.class, "matches-by-id.sql");
   private static final String MATCHES_BY_AGE =
       SqlFile.read(DeliveryReports.class, "matches-by-age.sql");
+  private static final String TO_COUNT =
+      SqlFile.read(DeliveryReports.class, "reports-to-count.sql");
   private static final String LINK = SqlFile.read(DeliveryReports.class, "link-report.sql");
-
-  private static final String COUNT_IGNORED =
-      "select count(*) from delivery_report where id = any(:ids) and num_nulls(event_id) = 1 and reported_event_id is not null";
 
   /** Without it, a failure and a delivery that arrive together would not see each other. */
   private static final String LOCK_EMAIL =
@@ -85,7 +84,7 @@ class DeliveryReports {
     }
   }
 
-  private record Added(String id, ReportKind kind) {}
+  private record Added(ReportKind kind, boolean ignored) {}
 
   private record Match(
       String id, ReportKind kind, String messageId, Instant at, UUID eventId, boolean sent) {}
@@ -106,7 +105,7 @@ class DeliveryReports {
     if (reports.isEmpty()) {
       return;
     }
-    List<Added> added =
+    List<String> added =
         statements.query(
             INSERT,
             Map.of(
@@ -114,20 +113,20 @@ class DeliveryReports {
                 JsonMapper.shared().writeValueAsString(reports),
                 "receivedBy",
                 Objects.toString(receivedBy, "infinity")),
-            ADDED);
-    added.forEach(each -> Objects.requireNonNull(received.get(each.kind)).increment());
+            (row, _) -> row.getString(1));
     statements
         .query(
             MATCHES_BY_ID,
             Map.of("ids", reports.stream().map(DeliveryReport::id).toArray(String[]::new)),
             MATCH)
         .forEach(this::apply);
-    statements
-        .query(
-            COUNT_IGNORED,
-            Map.of("ids", added.stream().map(Added::id).toArray(String[]::new)),
-            (row, _) -> row.getLong(1))
-        .forEach(ignored::increment);
+    for (Added each :
+        statements.query(TO_COUNT, Map.of("ids", added.toArray(String[]::new)), ADDED)) {
+      Objects.requireNonNull(received.get(each.kind)).increment();
+      if (each.ignored) {
+        ignored.increment();
+      }
+    }
   }
 
   /** Applies reports up to this age that arrived before the ledger knew of their message. */

@@ -32,7 +32,13 @@ public class MailboxReports {
   private static final Logger log = LoggerFactory.getLogger(MailboxReports.class);
 
   /** How far the mailbox is read back from the last successful poll, or from the start. */
-  private static final Duration LOOK_BACK = Duration.ofDays(3);
+  public static final Duration LOOK_BACK = Duration.ofDays(30);
+
+  /** How long a message that the server fails to return is retried. */
+  private static final Duration RETRY_FOR = Duration.ofDays(3);
+
+  /** Longer than the backoff and a poll that stalls. */
+  private static final Duration STALLED_AFTER = Duration.ofMinutes(20);
 
   /** How far the mail server's clock may be behind. */
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
@@ -59,6 +65,7 @@ public class MailboxReports {
   private String ledgerServer = "";
   private boolean skipped;
   private volatile Instant polledAt = Instant.EPOCH;
+  private volatile Instant progressAt;
   private volatile @Nullable Unreadable failure;
 
   MailboxReports(
@@ -74,6 +81,7 @@ public class MailboxReports {
     this.transaction = transaction;
     this.clock = clock;
     this.readUntil = clock.instant();
+    this.progressAt = readUntil;
     this.unused = meters.counter("notification.bounces.unused");
     Gauge.builder("notification.bounces.failing", () -> problem().isPresent() ? 1 : 0)
         .register(meters);
@@ -98,6 +106,12 @@ public class MailboxReports {
                 passedOver().stream()
                     .findAny()
                     .map(_ -> "The server fails to return some messages. Kabar reads the others."));
+  }
+
+  /** When a poll last ended or read a bounce, if that is too long ago. */
+  Optional<Instant> stalledSince() {
+    return Optional.of(progressAt)
+        .filter(at -> Duration.between(at, clock.instant()).compareTo(STALLED_AFTER) >= 0);
   }
 
   Instant nextPollAt() {
@@ -133,6 +147,9 @@ public class MailboxReports {
         return;
       }
       readNewMessages();
+      if (skipped) {
+        return; // repeated as soon as the ledger is checked
+      }
       failure = null;
     } catch (Unreadable e) {
       fail(e);
@@ -140,6 +157,7 @@ public class MailboxReports {
       fail(new Unreadable("Kabar failed to store the bounces.", e));
     }
     polledAt = clock.instant();
+    progressAt = polledAt;
   }
 
   private void readNewMessages() throws Unreadable {
@@ -152,13 +170,22 @@ public class MailboxReports {
           mailbox.read(
               server.equals(ledgerServer) ? position : Position.START,
               readUntil.minus(LOOK_BACK),
-              report -> report.ifPresentOrElse(this::add, unused::increment));
+              report -> {
+                report.ifPresentOrElse(this::add, unused::increment);
+                progressAt = clock.instant();
+              });
       advanceTo(next, server, start);
     } catch (Unreadable e) {
       e.reached().ifPresent(reached -> advanceTo(reached, server, start));
       throw e;
     }
-    if (!skipped && passedOver().isEmpty()) { // or a message could become too old for its retries
+    if (skipped) {
+      return;
+    }
+    if (start.isAfter(retryUntil)) { // only a complete poll has retried every message
+      position = position.withoutRetries();
+    }
+    if (passedOver().isEmpty()) { // or a message could become too old for its retries
       readUntil = start;
     }
   }
@@ -170,9 +197,9 @@ public class MailboxReports {
     if (!passedOver().containsAll(next.passedOver())) {
       log.warn(
           "Passed over the unreadable messages {} in the mailbox of bounces", next.passedOver());
-      retryUntil = pollStart.plus(LOOK_BACK);
+      retryUntil = pollStart.plus(RETRY_FOR);
     }
-    position = pollStart.isAfter(retryUntil) ? next.withoutRetries() : next;
+    position = next;
     ledgerServer = server;
   }
 

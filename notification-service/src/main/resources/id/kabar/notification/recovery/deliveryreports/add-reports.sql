@@ -5,4 +5,4 @@ from json_to_recordset(cast(:reports as json))
     as r (id text, "messageId" text, kind text, at timestamptz, detail text, "eventId" uuid)
 order by id
 on conflict (id) do nothing
-returning id, kind
+returning id

@@ -7,13 +7,17 @@ import id.kabar.notification.GivenOrders;
 import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.SeveralInstances;
+import id.kabar.notification.operations.maintenance.Pruning;
+import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.ReportKind;
 import id.kabar.notification.sending.failure.RepeatPolicy;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.testservers.DovecotImap;
 import id.kabar.testservers.Postfix;
 import id.kabar.testservers.TestKafka;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +32,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
 /** A real Postfix accepts every recipient, and bounces into a real Dovecot's mailbox. */
@@ -66,6 +74,7 @@ class MailboxReportsIT extends SeveralInstances {
     operator =
         start(
             "email.provider=smtp",
+            "notification.ledger.closed-dead-letter-retention=7d",
             "email.from=" + Postfix.SENDER,
             "email.smtp.envelope-only=true",
             "email.smtp.max-connections=" + Postfix.CONNECTION_LIMIT,
@@ -186,6 +195,103 @@ class MailboxReportsIT extends SeveralInstances {
 
     assertThat(openDeadLettersOf(receipt)).isEmpty();
     assertThat(reportsOf(receipt)).containsExactly("BOUNCED");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"open", "handled", "discarded", "sent-again", "erased", "restored"})
+  void bounceThatIsReadAgainChangesNothingBeforeOrAfterPruning(String state) {
+    UUID order = orders.paid();
+    UUID receipt = pay(order, OTHER_CUSTOMER);
+    awaitSent(List.of(receipt));
+    String backdate =
+        """
+        update processed_event
+        set sent_at = now() - interval '29 days', created_at = now() - interval '29 days'
+        where event_id = ?
+        """;
+    jdbc.sql(backdate).param(receipt).update();
+    var bounce =
+        FAILED.report(receipt, Instant.now().minus(Duration.ofDays(28)), ReportKind.BOUNCED, "");
+    mailbox.add(bounce);
+    assertThat(openDeadLettersOf(receipt)).containsExactly("BOUNCED");
+    reach(state, order, receipt);
+
+    assertChangesNothing(bounce);
+
+    jdbc.sql("update dead_letter set settled_at = ? where event_id = ? and state <> 'OPEN'")
+        .params(Timestamp.from(bounce.at().plusSeconds(60)), receipt)
+        .update();
+    instances.getFirst().getBean(Pruning.class).pruneDeadLetters();
+    assertThat(
+            jdbc.sql("select from dead_letter where event_id = ?")
+                .param(receipt)
+                .query()
+                .listOfRows())
+        .hasSize(List.of("open", "restored").contains(state) ? 1 : 0);
+    assertChangesNothing(bounce);
+
+    jdbc.sql("delete from processed_event where event_id = ?").param(receipt).update();
+    assertChangesNothing(bounce);
+  }
+
+  private void reach(String state, UUID order, UUID receipt) {
+    switch (state) {
+      case "handled" ->
+          operator
+              .call("POST", "/orders/" + order + "/emails/" + receipt + "/handled", Map.of())
+              .expect(200);
+      case "discarded" ->
+          operator.post("/dead-letters/discard", Map.of("orderId", order, "reason", "Test"));
+      case "sent-again" -> {
+        sendAgain(order, receipt, true).expect(200);
+        String resendOfOrder = "select event_id from resend where order_id = ?";
+        awaitSent(List.of(jdbc.sql(resendOfOrder).param(order).query(UUID.class).single()));
+      }
+      case "erased" ->
+          operator.post(
+              "/erasures",
+              Map.of("addresses", List.of("erased@example.com"), "orders", List.of(order)));
+      case "restored" -> {
+        restoreLoses(receipt, "finished_email");
+        jdbc.sql("insert into restored_outcome values (?, 'sent')").param(receipt).update();
+        assertThat(openDeadLettersOf(receipt)).isEmpty();
+      }
+      default -> assertThat(state).isEqualTo("open");
+    }
+  }
+
+  /** No write means no dead letter, and so no alert, and no outcome for the shop. */
+  private void assertChangesNothing(DeliveryReport bounce) {
+    var service = instances.getFirst();
+    service.getBean(DeliveryReports.class).pruneUnmatched(Duration.ofHours(25));
+    var transaction = new TransactionTemplate(service.getBean(PlatformTransactionManager.class));
+    JdbcClient database = service.getBean(JdbcClient.class);
+    String written =
+        """
+        select coalesce(sum(n_tup_ins + n_tup_upd + n_tup_del), 0) from pg_stat_xact_user_tables
+        where relname <> 'delivery_report'
+        """;
+    var reading = (Lock) ReflectionTestUtils.getField(mailbox, "reading");
+    reading.lock(); // a scheduled poll could count another test's bounce
+    try {
+      List<Double> counted = reportCounters();
+      transaction.executeWithoutResult(
+          _ -> {
+            long before = database.sql(written).query(Long.class).single();
+            mailbox.add(bounce);
+            assertThat(database.sql(written).query(Long.class).single()).isEqualTo(before);
+          });
+      assertThat(reportCounters()).isEqualTo(counted);
+    } finally {
+      reading.unlock();
+    }
+  }
+
+  private List<Double> reportCounters() {
+    MeterRegistry meters = instances.getFirst().getBean(MeterRegistry.class);
+    return List.of(
+        meters.counter("notification.reports", "kind", "bounced").count(),
+        meters.counter("notification.reports.ignored").count());
   }
 
   @Test

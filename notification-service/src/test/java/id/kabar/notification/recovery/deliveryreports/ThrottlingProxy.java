@@ -18,9 +18,21 @@ final class ThrottlingProxy implements AutoCloseable {
 
   private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
   private final String limitedCommand;
-  private final String rejection;
+  private final Rejection rejection;
+
+  interface Rejection {
+    void answer(String tag, Socket client) throws IOException;
+  }
 
   ThrottlingProxy(int serverPort, String limitedCommand, String rejection) throws IOException {
+    this(
+        serverPort,
+        limitedCommand,
+        (tag, client) ->
+            client.getOutputStream().write((tag + rejection + "\r\n").getBytes(ISO_8859_1)));
+  }
+
+  ThrottlingProxy(int serverPort, String limitedCommand, Rejection rejection) throws IOException {
     this.limitedCommand = limitedCommand;
     this.rejection = rejection;
     LossyRelay.inBackground(
@@ -47,8 +59,7 @@ final class ThrottlingProxy implements AutoCloseable {
       var lines = new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1));
       for (String line; (line = lines.readLine()) != null; ) {
         if (line.contains(limitedCommand) && quota.decrementAndGet() < 0) {
-          String tag = line.substring(0, line.indexOf(' ') + 1);
-          client.getOutputStream().write((tag + rejection + "\r\n").getBytes(ISO_8859_1));
+          rejection.answer(line.substring(0, line.indexOf(' ') + 1), client);
         } else {
           server.getOutputStream().write((line + "\r\n").getBytes(ISO_8859_1));
         }

@@ -4,6 +4,7 @@ import id.kabar.notification.provider.DeliveryReport;
 import id.kabar.notification.provider.EmailNotSent;
 import id.kabar.notification.provider.bounces.ImapFolder.Section;
 import id.kabar.notification.provider.bounces.ImapFolder.Throttled;
+import id.kabar.notification.provider.bounces.Watchdog.Stalled;
 import id.kabar.notification.provider.smtp.SmtpLogins;
 import id.kabar.notification.settings.SslBundleSetting;
 import jakarta.mail.AuthenticationFailedException;
@@ -17,12 +18,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.util.MailConnectException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.stereotype.Component;
@@ -106,8 +109,16 @@ public class BounceMailbox {
   }
 
   private final @Nullable ImapServer server;
+  private final LongSupplier nanoTime;
 
+  @Autowired
   BounceMailbox(BounceSettings settings, SmtpLogins logins, SslBundles bundles) {
+    this(settings, logins, bundles, System::nanoTime);
+  }
+
+  BounceMailbox(
+      BounceSettings settings, SmtpLogins logins, SslBundles bundles, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     server =
         settings.url().isEmpty()
             ? null
@@ -131,7 +142,7 @@ public class BounceMailbox {
   public Position read(Position from, Instant since, Consumer<Optional<DeliveryReport>> reports)
       throws Unreadable {
     Position reached = null;
-    try (var folder = new ImapFolder(Objects.requireNonNull(server))) {
+    try (var folder = new ImapFolder(Objects.requireNonNull(server), new Watchdog(nanoTime))) {
       Position known =
           from.uidValidity == folder.uidValidity()
               ? from
@@ -187,6 +198,7 @@ public class BounceMailbox {
     return switch (failure) {
       case AuthenticationFailedException _ -> "The server rejected the login.";
       case Throttled _ -> "The server is limiting requests.";
+      case Stalled _ -> "The server did not complete its response.";
       case FolderNotFoundException _ -> "The folder does not exist.";
       case EmailNotSent _ -> "No OAuth 2.0 token was issued.";
       case MailConnectException _ -> "The server is unreachable.";

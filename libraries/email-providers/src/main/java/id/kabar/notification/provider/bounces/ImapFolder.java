@@ -2,6 +2,7 @@ package id.kabar.notification.provider.bounces;
 
 import static java.util.Objects.requireNonNullElse;
 
+import id.kabar.notification.provider.bounces.Watchdog.Stalled;
 import jakarta.mail.Folder;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Store;
@@ -49,24 +50,30 @@ final class ImapFolder implements AutoCloseable {
   }
 
   private final ImapServer server;
+  private final Watchdog watchdog;
   private final long uidValidity;
   private final List<Long> passedOver = new ArrayList<>();
   private IMAPFolder folder;
 
-  ImapFolder(ImapServer server) throws MessagingException {
+  ImapFolder(ImapServer server, Watchdog watchdog) throws MessagingException {
     this.server = server;
-    folder = open(server);
+    this.watchdog = watchdog;
+    folder = open(server, watchdog);
     uidValidity = folder.getUIDValidity();
   }
 
-  private static IMAPFolder open(ImapServer server) throws MessagingException {
-    Store store = server.connect();
+  private static IMAPFolder open(ImapServer server, Watchdog watchdog) throws MessagingException {
+    Store store = watchdog.call("LOGIN", () -> server.connect(watchdog));
     try {
-      var folder = (IMAPFolder) store.getFolder(server.folder());
-      folder.open(Folder.READ_ONLY);
-      return folder;
+      return watchdog.call(
+          "EXAMINE",
+          () -> {
+            var folder = (IMAPFolder) store.getFolder(server.folder());
+            folder.open(Folder.READ_ONLY);
+            return folder;
+          });
     } catch (MessagingException e) {
-      store.close();
+      logOut(store, watchdog);
       throw asThrottled(e);
     }
   }
@@ -99,13 +106,14 @@ final class ImapFolder implements AutoCloseable {
 
   /**
    * Marks no message as seen. A message that fails alone is passed over, so that it cannot keep the
-   * others unread. Throws if the server then fails other requests too. The result is sorted by UID.
+   * others unread. Throws if the server stalls, or then fails other requests too. The result is
+   * sorted by UID.
    */
   List<Section> fetch(List<Long> uids, String section, int maxBytes) throws MessagingException {
     List<Section> sections = new ArrayList<>();
     try {
       sections.addAll(fetchTogether(uids, section, maxBytes));
-    } catch (Throttled e) {
+    } catch (Throttled | Stalled e) {
       throw e;
     } catch (MessagingException e) {
       log.debug("Failed to fetch the messages with the UIDs {}: {}", uids, e.getMessage());
@@ -128,9 +136,11 @@ final class ImapFolder implements AutoCloseable {
   }
 
   /** This fetch needs nothing of the message's content, so the message cannot make it fail. */
-  private void requireUnthrottled(long uid) throws Throttled {
+  private void requireUnthrottled(long uid) throws Throttled, Stalled {
     try {
       run("UID FETCH " + uid + " (UID)");
+    } catch (Stalled e) {
+      throw e;
     } catch (MessagingException e) {
       throw new Throttled(e);
     }
@@ -164,7 +174,7 @@ final class ImapFolder implements AutoCloseable {
 
   private void reconnect() throws MessagingException {
     close();
-    folder = open(server);
+    folder = open(server, watchdog);
     if (folder.getUIDValidity() != uidValidity) {
       throw new MessagingException("It renumbered the messages while they were being read");
     }
@@ -173,12 +183,15 @@ final class ImapFolder implements AutoCloseable {
   private Response[] run(String command) throws MessagingException {
     try {
       return (Response[])
-          folder.doCommand(
-              protocol -> {
-                Response[] responses = protocol.command(command, null);
-                protocol.handleResult(responses[responses.length - 1]);
-                return responses;
-              });
+          watchdog.call(
+              command,
+              () ->
+                  folder.doCommand(
+                      protocol -> {
+                        Response[] responses = protocol.command(command, null);
+                        protocol.handleResult(responses[responses.length - 1]);
+                        return responses;
+                      }));
     } catch (MessagingException e) {
       throw asThrottled(e);
     }
@@ -191,6 +204,19 @@ final class ImapFolder implements AutoCloseable {
 
   @Override
   public void close() throws MessagingException {
-    folder.getStore().close();
+    logOut(folder.getStore(), watchdog);
+  }
+
+  private static void logOut(Store store, Watchdog watchdog) throws MessagingException {
+    try {
+      watchdog.call(
+          "LOGOUT",
+          () -> {
+            store.close();
+            return store;
+          });
+    } catch (Stalled e) {
+      log.debug("Disconnected without a logout, which affects no message that was read");
+    }
   }
 }

@@ -9,11 +9,16 @@ import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Store;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.eclipse.angus.mail.iap.ProtocolException;
+import org.eclipse.angus.mail.iap.Response;
+import org.eclipse.angus.mail.imap.IMAPStore;
+import org.eclipse.angus.mail.imap.protocol.IMAPProtocol;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 
@@ -55,7 +60,6 @@ final class ImapServer {
     String prefix = "mail." + url.group("protocol") + ".";
     var properties = new Properties();
     properties.put(prefix + "connectiontimeout", Long.toString(TIMEOUT.toMillis()));
-    properties.put(prefix + "timeout", Long.toString(TIMEOUT.toMillis()));
     properties.put(prefix + "starttls.required", Boolean.toString(RequiredTls.forLogin(host())));
     properties.put(prefix + "ssl.checkserveridentity", "true");
     properties.put(prefix + "socketFactory.fallback", "false");
@@ -68,8 +72,9 @@ final class ImapServer {
     session = Session.getInstance(properties);
   }
 
-  Store connect() throws MessagingException {
-    Store store = session.getStore(url.group("protocol"));
+  /** The connection has no read timeout, so only the watchdog may run its requests. */
+  Store connect(Watchdog watchdog) throws MessagingException {
+    Store store = storeWith(watchdog);
     int port = Integer.parseInt(requireNonNullElse(url.group("port"), "-1"));
     try {
       store.connect(host(), port, username, login.secret());
@@ -78,6 +83,25 @@ final class ImapServer {
       throw e;
     }
     return store;
+  }
+
+  private Store storeWith(Watchdog watchdog) {
+    String protocol = url.group("protocol");
+    return new IMAPStore(session, null, protocol, protocol.equals("imaps")) {
+      @Override
+      protected IMAPProtocol newIMAPProtocol(String host, int port)
+          throws IOException, ProtocolException {
+        return new IMAPProtocol(name, host, port, session.getProperties(), isSSL, logger) {
+          @Override
+          public Response readResponse() throws IOException, ProtocolException {
+            watchdog.beforeResponse();
+            Response response = super.readResponse();
+            watchdog.note(response);
+            return response;
+          }
+        };
+      }
+    };
   }
 
   /** Why the host link has not reached this server. */
