@@ -112,7 +112,8 @@ final class Handover
         if ($row === null && ($earlier === '' || doing_action(Sweep::HOOK))) {
             $row = $this->outbox->find($rowKey, $order->get_id());
         }
-        if ($row === 0 && $this->outbox->withdraw($rowKey)) {
+        if ($row === 0) {
+            $this->outbox->withdraw($rowKey);
             [$row, $reason] = [null, Problem::lostKey()];
         }
         if ($row !== null) {

@@ -49,17 +49,11 @@ final class Outbox
         return $rows ? (int) $rows[0]->id : null;
     }
 
-    /**
-     * Deletes a row with the id 0. Returns false if Kabar 0.7.0 or older has taken it, and so may send it.
-     * An untaken row is withdrawn even if the delete fails: Kabar does not read it, and the repair discards it.
-     */
-    public function withdraw(string $key): bool
+    /** Deletes a row with the id 0. That may fail, because Kabar does not read the row, and the repair discards it. */
+    public function withdraw(string $key): void
     {
-        [$untaken, $hasKey] = ["id = 0 and status = 'waiting' and warnings is null", 'instr(left(payload, 4096), %s)'];
-        $delete = "delete from kabar_outbox where $untaken and $hasKey";
-        $taken = "select 1 from kabar_outbox where not ($untaken) and coalesce($hasKey, id = 0) limit 1";
-        return $this->db->attempt(fn (): int => $this->db->execute($delete, $this->keyField($key)))
-            || $this->db->attempt(fn (): array => $this->db->select($taken, $this->keyField($key))) === [];
+        $delete = 'delete from kabar_outbox where id = 0 and instr(left(payload, 4096), %s)';
+        $this->db->attempt(fn (): int => $this->db->execute($delete, $this->keyField($key)));
     }
 
     private function keyField(string $key): string

@@ -43,7 +43,7 @@ final class Problem
     /** Whether the current user can act on it. */
     public function concernsUser(): bool
     {
-        $forAdministrators = ['setup', 'confirm', 'install', 'tables', 'old', 'copy', 'bypassed', 'erased'];
+        $forAdministrators = ['setup', 'confirm', 'install', 'tables', 'copy', 'bypassed', 'erased'];
         return !in_array($this->code, $forAdministrators, true) || current_user_can('manage_options');
     }
 
@@ -115,7 +115,6 @@ final class Problem
                 __("Some of the plugin's tables have lost their primary key or AUTO_INCREMENT.", 'kabar-emails'),
                 __('An administrator must deactivate and activate the plugin, which repairs them:', 'kabar-emails'),
             ],
-            'old' => [__('This plugin is idle until you deactivate the older plugin "Kabar".', 'kabar-emails')],
             'copy' => [
                 __('This site is treated as a copy of your shop.', 'kabar-emails'),
                 __('Its address or table prefix has changed, or it is marked as a staging site.', 'kabar-emails'),

@@ -96,7 +96,6 @@ final class Problems
         return [...$problems, ...array_filter([
             $this->site->awaitsTest() ? new Problem($this->flow->testedAt() ? 'confirm' : 'setup') : null,
             $this->flow->isBypassed() ? new Problem('bypassed') : null,
-            $this->site->hasOldPlugin() ? new Problem('old') : null,
             MailPlugins::blocker() ? new Problem('blocked', MailPlugins::blocker()) : null,
             $disabled ? new Problem('disabled', implode(', ', array_intersect_key($titles, $disabled))) : null,
         ])];

@@ -13,7 +13,7 @@ final class Site
     /** If not, the plugin leaves every email to WordPress. */
     public function usesKabar(): bool
     {
-        return $this->isInstalled() && !$this->awaitsTest() && !$this->isCopy() && !$this->hasOldPlugin();
+        return $this->isInstalled() && !$this->awaitsTest() && !$this->isCopy();
     }
 
     public function isInstalled(): bool
@@ -47,11 +47,6 @@ final class Site
     public function isConfirmedCopy(): bool
     {
         return $this->isCopy() && $this->get('copy') === $this->id();
-    }
-
-    public function hasOldPlugin(): bool
-    {
-        return class_exists('Kabar\Plugin', false);
     }
 
     public function confirmMove(): void

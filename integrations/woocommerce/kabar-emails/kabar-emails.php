@@ -3,7 +3,7 @@
 /**
  * Plugin Name: Kabar Emails
  * Description: Hands WooCommerce's order emails to Kabar, which sends each of them once.
- * Version: 2.3.0
+ * Version: 2.4.0
  * Update URI: false
  * Author: Kabar
  * License: Apache-2.0

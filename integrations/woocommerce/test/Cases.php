@@ -336,14 +336,9 @@ final class Cases extends CaseSet
         $this->expectText("kabar erase --address 'o'\\''neil@example.com'", $message);
     }
 
-    protected function checkTheUpgrade(): void
+    protected function checkANoticeNamesADisabledEmail(): void
     {
-        $this->request(function (): void {
-            class_alias(self::class, 'Kabar\Plugin'); // the class of the plugin of 0.4.0
-            Story::step('pay', self::order('card'));
-            update_option('woocommerce_customer_completed_order_settings', ['enabled' => 'no']);
-        });
-        $this->expect([[], count(self::PAID)], [$this->rows(), count($this->mailbox())]);
+        $this->request(fn () => update_option('woocommerce_customer_completed_order_settings', ['enabled' => 'no']));
         $title = $this->request(fn (): string => __('Completed order', 'woocommerce'));
         $this->expectText("<code>$title</code>", $this->notices());
         $this->press('disabled');

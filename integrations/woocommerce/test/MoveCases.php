@@ -48,16 +48,6 @@ final class MoveCases extends CaseSet
         $this->expect([5, ['done']], [count($this->mailbox()), $this->sql('select status from {prefix}rows')]);
     }
 
-    protected function checkAnInterruptedRowThatAnOlderKabarHasTaken(): void
-    {
-        $this->crashAfterTheFirstRow('card', 'pay');
-        $this->sql('alter table {prefix}rows ' . self::NO_KEY);
-        $this->sql("update {prefix}rows set id = 0, status = 'done'");
-        $this->request(Story::sweep(...));
-        $this->expect([4, 1], [count($this->mailbox()), count($this->rows())]);
-        $this->expectText('or may not have been', $this->notices());
-    }
-
     protected function checkErasureKeepsTheRowsOfOtherCustomers(): void
     {
         $this->step('note');
