@@ -51,7 +51,7 @@ refund() { post refunds "$(about "$1" 'reference: "1", amount: 800')"; }
 
 write_finished_emails() {
   http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 422, "address": "^(rejected|replayed|attention|erased2)"}'
-  for name in erased2 mailed1 mailed2 rejected1 replayed1 erased1 cancelled1 aged1; do pay $name; done
+  for name in erased2 mailed1 mailed2 rejected1 replayed1 erased1 cancelled1 rejected2 aged1; do pay $name; done
   ship mailed1
   refund mailed1
   post orders "$(order pending1)"
@@ -67,7 +67,7 @@ write_finished_emails() {
   row email "$(mime mime1 'reference: "M/1"')"
   row email "$(mime attention1 'reference: "M/9"')"
   await_count shop 4 "kabar_outbox where outcome is not null and payload like '%1@example.com%'"
-  await_count notifications 5 dead_letter
+  await_count notifications 6 dead_letter
   await_count notifications 0 inbox
   http --request DELETE $stub/__admin/faults
   kabar erase --address erased1@example.com --on local
@@ -150,11 +150,25 @@ write_shared_refusal() {
   http --request PUT $stub/__admin/faults --json '{"mode": "status", "status": 403, "address": "^refused"}'
   pay refused1
   pay refused2
-  await_count notifications 9 "dead_letter where state = 'OPEN'"
+  await_count notifications 10 "dead_letter where state = 'OPEN'"
   row payment "$(order between1)"
   await_count shop 1 "kabar_outbox where order_number = 'R/between1' and outcome like 'sent %'"
   pay refused3
   await_count notifications 3 "inbox join failed_call using (event_id) where shared_at is not null and priority = 'BULK'"
+}
+
+# Over SMTP, this fault is a 451, so the email waits for its next attempt.
+write_deferred_email() {
+  http --request PUT $stub/__admin/faults --json '[{"mode": "status", "status": 403, "address": "^refused"}, {"mode": "status", "status": 503, "address": "^deferred"}]'
+  pay deferred1
+  await_count notifications 1 "inbox join attempt using (event_id) where order_id = '$(order_id deferred1)' and number = 1"
+}
+
+# Each email has had an attempt at the old address. The shop's correction resends nothing.
+correct_after_attempts() {
+  row correction "$(about deferred1 'customerEmail: "readdressed1@example.com"')"
+  row correction "$(about rejected2 'customerEmail: "readdressed2@example.com"')"
+  await_count shop 2 "kabar_outbox where type = 'correction' and status = 'done'"
 }
 
 fill_inbox() {
@@ -175,7 +189,7 @@ fill_inbox() {
   row email "$(mime bulk1 '' 'Precedence: bulk')"
   await_count shop 2 "kabar_outbox where type like 'kabar-%'"
   post emails "$(email secret1 'kind: "password-reset", secret: true, expiresAt: (now + 60 | todate), data: {resetUrl: "https://shop.example/1"}')"
-  await_count notifications 18 inbox
+  await_count notifications 19 inbox
 }
 
 # The release's own function makes four claims that expire at once, before any call to the provider. Its claim statement counts all but the last.
@@ -240,7 +254,9 @@ write_bounces
 await_count orders 1 expired_address
 await_count orders 1 "orders where expired_emails is not null"
 write_shared_refusal
+write_deferred_email
 fill_inbox
+correct_after_attempts
 write_expired_claims
 start_replay_job
 record_contracts order-service 15080 14080

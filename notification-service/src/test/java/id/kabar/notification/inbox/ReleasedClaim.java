@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The claim statement of version 0.13.0, for a provider with idempotency keys. */
+/** The claim statement of version 0.14.0, for a provider with idempotency keys. */
 final class ReleasedClaim {
 
   private static final String SQL =
-      SqlFile.read(ReleasedClaim.class, "/released/de56521-claim.sql")
+      SqlFile.read(ReleasedClaim.class, "/released/c608971-claim.sql")
           .replaceAll(":large|:bulk|:secretsTurn", "false");
 
   private ReleasedClaim() {}

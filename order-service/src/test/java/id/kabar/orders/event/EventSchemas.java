@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class EventSchemas {
 
   private static final Path CURRENT = Path.of("../docs/events");
-  private static final Path RELEASED = Path.of("src/test/resources/released/de56521-events");
+  private static final Path RELEASED = Path.of("src/test/resources/released/c608971-events");
 
   private EventSchemas() {}
 

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -235,18 +236,59 @@ class UpgradeIT {
   }
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOfDe56521OpensWhole() throws IOException {
     try (Kabar kabar = start(unpackWithBrand("de56521"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
-      assertThat(replayJobs(kabar)).startsWith("OPERATOR RUNNING {\"WAITING\":1}");
-      resumeAndAssertBounceAndExpiredClaims(
-          kabar, Map.of("repeated1", List.of(), "replayed1", List.of("Payment")));
-      assertThat(replayJobs(kabar))
-          .endsWith(
-              "OPERATOR DONE {\"SENT\":1}", // replayed1
-              "REDRIVE DONE {\"SENT\":2}", // refused1 and refused2
-              "OPERATOR DONE {\"FAILED_AGAIN\":1}"); // repeated1, which then bounced
-      assertBounceOfRepeatedEmailRequiresForce(kabar);
+      resumeAndAssertReplayJobsAndRepeatedEmail(kabar, Map.of());
     }
+  }
+
+  @Test
+  void dataOfC608971OpensWhole() throws IOException {
+    try (Kabar kabar = start(unpackWithBrand("c608971"), RENEW_REJECTED_REPORTS, LOSE_CHANGES)) {
+      sendAgainWhatFailedAtTheOldAddress(kabar);
+      resumeAndAssertReplayJobsAndRepeatedEmail(
+          kabar,
+          Map.of(
+              "deferred1", List.of(),
+              "readdressed1", List.of("Payment received for order R/deferred1"),
+              "rejected2", List.of(),
+              "readdressed2", List.of("Payment received for order R/rejected2")));
+    }
+  }
+
+  /** The provider has rejected the release's attempt, and the shop then corrected the address. */
+  private static void sendAgainWhatFailedAtTheOldAddress(Kabar kabar) {
+    ServiceClient notifications = kabar.management(Kabar.NOTIFICATION);
+    String order = "/orders/" + order(kabar, "readdressed2@example.com");
+    JsonNode email = notifications.get(order).at("/emails/0");
+    assertThat(email.required("beforeCorrection").asBoolean()).as("%s", email).isTrue();
+    assertThat(email.required("actions").valueStream())
+        .map(JsonNode::asString)
+        .startsWith("SEND_AGAIN");
+
+    notifications.post(
+        order + "/emails/" + email.required("id").asString() + "/send-again",
+        Map.of("key", UUID.randomUUID()));
+  }
+
+  /**
+   * Checks what every archive since de56521 has.
+   *
+   * @param others the subjects that the archive's other customers must receive
+   */
+  private static void resumeAndAssertReplayJobsAndRepeatedEmail(
+      Kabar kabar, Map<String, List<String>> others) throws IOException {
+    assertThat(replayJobs(kabar)).startsWith("OPERATOR RUNNING {\"WAITING\":1}");
+    Map<String, List<String>> subjects = new HashMap<>(others);
+    subjects.putAll(Map.of("repeated1", List.of(), "replayed1", List.of("Payment")));
+    resumeAndAssertBounceAndExpiredClaims(kabar, subjects);
+    assertThat(replayJobs(kabar))
+        .endsWith(
+            "OPERATOR DONE {\"SENT\":1}", // replayed1
+            "REDRIVE DONE {\"SENT\":2}", // refused1 and refused2
+            "OPERATOR DONE {\"FAILED_AGAIN\":1}"); // repeated1, which then bounced
+    assertBounceOfRepeatedEmailRequiresForce(kabar);
   }
 
   /** The kind, state and outcomes of each job, the newest first. */
@@ -774,7 +816,7 @@ class UpgradeIT {
     for (String service : List.of(Kabar.ORDER_SERVICE, Kabar.RELAY, Kabar.NOTIFICATION)) {
       List<String> exported =
           kabar.metrics(service).map(line -> line.replaceAll("^# TYPE |[{ ].*", "")).toList();
-      assertThat(Files.readAllLines(RELEASED.resolve("de56521-" + service + "-metrics.txt")))
+      assertThat(Files.readAllLines(RELEASED.resolve("c608971-" + service + "-metrics.txt")))
           .filteredOn(metric -> !exported.contains(metric))
           .as("missing metrics of " + service)
           .isEmpty();

@@ -15,7 +15,7 @@ public final class ReleasedApi {
 
   /** Returns the release's routes, parameters and fields that the description lacks. */
   public static List<String> missingFrom(JsonNode description) throws IOException {
-    var file = new ClassPathResource("released/de56521-openapi.json");
+    var file = new ClassPathResource("released/c608971-openapi.json");
     Set<String> missing = offers(JsonMapper.shared().readTree(file.getContentAsByteArray()));
     missing.removeAll(offers(description));
     return List.copyOf(missing);

@@ -19,7 +19,7 @@ public final class ReleasedSettings
   /** A control: if this one were read, the record would prove nothing. */
   public static final String NEVER_READ = "a.setting.that.never.was";
 
-  private static final String FILE = "released/de56521-settings.properties";
+  private static final String FILE = "released/c608971-settings.properties";
 
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
 

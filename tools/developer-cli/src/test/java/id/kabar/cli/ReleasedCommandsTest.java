@@ -23,7 +23,7 @@ class ReleasedCommandsTest {
    * @param released a command with its own options
    */
   @ParameterizedTest
-  @CsvFileSource(resources = "/released/de56521-commands.txt")
+  @CsvFileSource(resources = "/released/c608971-commands.txt")
   void commandIsThereWithItsOptions(String released) {
     CommandLine command = KABAR;
     List<String> options = new ArrayList<>(OPTIONS_OF_ALL);

@@ -181,7 +181,7 @@ class ReleasedProviderApiTest {
   }
 
   private static void build(String name, Path folder) throws IOException {
-    Path source = Path.of("src/test/resources/released", "de56521-" + name + ".java.txt");
+    Path source = Path.of("src/test/resources/released", "c608971-" + name + ".java.txt");
     PluginJar.build(Files.copy(source, folder.resolve(name + ".java")), folder);
   }
 }
