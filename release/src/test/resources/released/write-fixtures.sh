@@ -27,7 +27,7 @@ await_balance() {
 work=$(mktemp -d)
 cd "$work"
 kabar init server --json --shop-name Toko --from toko@toko.example --currency EUR --time-zone UTC \
-  --provider smtp --smtp-host mail --smtp-port 1025 --orders-port 11280 --operator-port 12282 --webhook-port 12283 >init.json
+  --provider smtp --smtp-host localhost --smtp-port 11025 --orders-port 11280 --operator-port 12282 --webhook-port 12283 >init.json
 cd server
 trap 'docker compose down --volumes --timeout 1; rm -r "$work"' EXIT
 jq --raw-output .key ../init.json >secrets/shop-key
@@ -43,7 +43,7 @@ services:
     entrypoint: [/mailpit, --disable-version-check, --smtp-disable-rdns, --block-remote-css-and-fonts]
     environment: [MP_SMTP_ALLOWED_RECIPIENTS]
     volumes: ["${MAILPIT:?}:/mailpit:ro"]
-    ports: ["127.0.0.1::8025"]
+    ports: ["127.0.0.1:${KABAR_SMTP_PORT:?}:1025", "127.0.0.1::8025"]
 END
 docker compose up --detach --wait
 

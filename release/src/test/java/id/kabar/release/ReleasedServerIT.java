@@ -46,7 +46,7 @@ class ReleasedServerIT {
     }
   }
 
-  private static final Released LATEST = new Released("0.13.0", "de56521");
+  private static final Released LATEST = new Released("0.14.0", "c608971");
   private static final Released BEFORE_SAFE_DEFAULTS = new Released("0.11.0", "8cfdbbd");
   private static final Released OLDEST = new Released("0.3.0", "5c86e2f");
   static final List<Released> OLDER =
@@ -59,7 +59,8 @@ class ReleasedServerIT {
           new Released("0.8.0", "b4995bc"),
           new Released("0.10.0", "72706e0"),
           BEFORE_SAFE_DEFAULTS,
-          new Released("0.12.0", "665fdd1"));
+          new Released("0.12.0", "665fdd1"),
+          new Released("0.13.0", "de56521"));
 
   static final List<Released> RESTORED = List.of(OLDEST, LATEST);
 
@@ -264,7 +265,8 @@ class ReleasedServerIT {
         sed -i.released 's/^ORDER_SERVICE_PORT=.*/ORDER_SERVICE_PORT=%2$s/
           s/^NOTIFICATION_SERVICE_PORT=.*/NOTIFICATION_SERVICE_PORT=%3$s/
           s/^COMPOSE_PROJECT_NAME=.*/&-upgraded/
-          s|^KABAR_SUBNET=.*|KABAR_SUBNET=%5$s|
+          s/^KABAR_SMTP_PORT=.*/KABAR_SMTP_PORT=%6$s/
+          s|^KABAR_SUBNET=..*|KABAR_SUBNET=%5$s|
           s/^WEBHOOK_PORT=.*/WEBHOOK_PORT=%4$s/' .env
         rm .env.released
         docker compose down --volumes --timeout 0 # after an interrupted run
@@ -275,19 +277,23 @@ class ReleasedServerIT {
         done
         docker compose exec -T notifications-db psql --username=postgres --command="update ledger_checkpoint set server = 'moved'" notifications </dev/null
         """
-            .formatted(original, port, Ports.free(), Ports.free(), subnet));
+            .formatted(original, port, Ports.free(), Ports.free(), subnet, Ports.free()));
   }
 
-  /** The owner's firewall may name it. Empty for a folder from before 0.8.0. */
+  /**
+   * The owner's firewall may name it. Empty for a folder from before 0.8.0, or with a host link.
+   */
   private String fixedSubnet() {
     return sh("docker compose config | sed -n 's/.*subnet: //p'").strip();
   }
 
   private void assertRunsThisReleaseWithTheOwnersFiles() throws IOException {
     assertThat(Path.of(variable("KABAR_RELEASE")).toRealPath()).isEqualTo(release.root());
+    boolean hadHostLink =
+        Files.readAllLines(original.resolve("server/.env")).contains("COMPOSE_PROFILES=host-link");
     assertThat(sh("docker compose ps --format '{{.Image}}'").lines())
         .filteredOn(image -> image.endsWith(":" + System.getProperty("VERSION")))
-        .hasSize(3);
+        .hasSize(hadHostLink ? 4 : 3);
     // A restore adapts setup.txt to the new folder.
     sh(
         "for file in order-service.env notification-service.env compose.override.yaml Caddyfile secrets templates; do diff -r -x setup.txt '%s/server'/$file $file; done"
