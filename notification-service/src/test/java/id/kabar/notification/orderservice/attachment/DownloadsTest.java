@@ -216,9 +216,8 @@ class DownloadsTest {
     assertThat(downloads.sharedMessage(ids.get(2), new Content.Fields(9), shared)).isEmpty();
   }
 
-  /** Release 0.13.0 takes "messages" for an event id, and returns HTTP 400. */
   @ParameterizedTest
-  @ValueSource(ints = {200, 400, 403, 404, 503, 0})
+  @ValueSource(ints = {200, 403, 404, 503, 0})
   void failedSharedDownloadLeavesTheSingleRouteUsable(int status) {
     SERVER.stubFor(
         get(urlPathEqualTo("/events/messages"))

@@ -91,17 +91,6 @@ class ErasureController {
   }
 
   @Operation(
-      summary = "Erase with formerOnly",
-      description =
-          "Requires operator credentials. The CLI of 0.13.0 calls this route, and the next release removes it. Call `POST /erasures` with `formerOnly` instead.",
-      deprecated = true)
-  @ApiResponse(responseCode = "200", description = "What was erased")
-  @PostMapping(path = "/erasures/former-only", produces = "application/json")
-  Erased eraseFormerOnly(@RequestBody Forget request, Principal operator) {
-    return forget(new Forget(request.address(), true), operator);
-  }
-
-  @Operation(
       summary = "Show what an erasure would do",
       description = "Requires operator credentials. Erases nothing.")
   @ApiResponse(responseCode = "200", description = "What it would erase, and what it may keep")

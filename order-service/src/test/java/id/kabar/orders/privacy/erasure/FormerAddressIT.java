@@ -164,7 +164,7 @@ class FormerAddressIT {
   void laterPaymentHasTheIdOfTheErasedAddress() {
     String order = post("/orders", ORDER).text("id");
     post("/corrections", CORRECTION);
-    post("/erasures/former-only", "{'address': 'wrong#@example.com'}", Shop.operator());
+    erase("wrong", true);
     assertGone("wrong#");
 
     post("/payments", ORDER);
@@ -370,10 +370,8 @@ class FormerAddressIT {
   }
 
   @Test
-  void previewAndFormerOnlyRequireAnOperator() {
-    assertThat(List.of("/erasures/preview", "/erasures/former-only"))
-        .map(path -> post(path, "{'address': 'a@example.com'}").status())
-        .containsOnly(401);
+  void previewRequiresAnOperator() {
+    assertThat(post("/erasures/preview", "{'address': 'a@example.com'}").status()).isEqualTo(401);
   }
 
   private void assertGone(String... texts) {
