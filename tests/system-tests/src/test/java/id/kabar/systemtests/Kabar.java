@@ -152,7 +152,14 @@ final class Kabar implements AutoCloseable {
     sources
         .inbox()
         .forEach(
-            it -> forgotten.add(new Delivery(it.key(), Math.min(1, it.accepted()), it.repeated())));
+            it ->
+                forgotten.add(
+                    new Delivery(
+                        it.key(),
+                        Math.min(1, it.accepted()),
+                        it.repeated(),
+                        it.recipientHash(),
+                        it.attachments())));
   }
 
   /** Restarts notification-service if it has the other timeouts. */

@@ -101,9 +101,6 @@ final class EmailCheck {
   /** Other files are allowed, because a kind's fixed attachments are not in the history. */
   private void requireRecipientAndFiles(Delivery delivery) {
     String id = delivery.key();
-    if (delivery.recipientHash() == null) {
-      return;
-    }
     for (RequestedEmail email : history.all(RequestedEmail.class, id)) {
       if (!email.recipients().isEmpty()
           && !history.isErased(email.aggregateId(), id)

@@ -1,10 +1,8 @@
 package id.kabar.faulttesting.history;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.Nulls;
 import java.net.IDN;
 import java.time.Duration;
 import java.time.Instant;
@@ -335,20 +333,11 @@ public sealed interface Fact {
    *
    * @param accepted emails delivered to the customer
    * @param repeated duplicate requests
-   * @param recipientHash null if an earlier version of the stub recorded neither this nor the files
    * @param attachments the SHA-256 of each file
    */
   record Delivery(
-      String key,
-      int accepted,
-      int repeated,
-      @Nullable String recipientHash,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> attachments)
+      String key, int accepted, int repeated, String recipientHash, List<String> attachments)
       implements Fact {
-
-    public Delivery(String key, int accepted, int repeated) {
-      this(key, accepted, repeated, null, List.of());
-    }
 
     /** The email stub's {@code recipientHash} of an address. */
     static String hashOf(String address) {

@@ -176,9 +176,7 @@ public final class History {
     try {
       for (String line : Files.readAllLines(file)) {
         number++;
-        if (!line.startsWith("{\"audit\"")) { // which earlier versions wrote
-          facts.add(JSON.readValue(line, Fact.class));
-        }
+        facts.add(JSON.readValue(line, Fact.class));
       }
     } catch (IOException | JacksonException e) {
       throw new IllegalArgumentException(

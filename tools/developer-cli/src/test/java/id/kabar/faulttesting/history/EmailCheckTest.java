@@ -93,7 +93,7 @@ class EmailCheckTest {
         it -> new TopicRecord(it.topic(), 0, it.offset(), it.timestamp(), "a", it.headers(), "{}"));
     past.ordered("b", "PAID");
     past.facts.add(new DiscardedEvent("event-b", "b", "OrderPaid"));
-    past.facts.add(new Delivery("7e577e57-7e57-4c11-8a52-3f1d2b6c9e01", 1, 0));
+    past.facts.add(Past.delivery("7e577e57-7e57-4c11-8a52-3f1d2b6c9e01", 1));
 
     assertThat(past.kinds()).isEmpty();
     assertThat(past.judge().toString()).contains("2 emails: 0 sent", "2 discarded or erased");

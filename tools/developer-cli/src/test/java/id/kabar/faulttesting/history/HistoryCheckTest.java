@@ -89,7 +89,7 @@ class HistoryCheckTest {
             Kind.GHOST),
         change(
             "an email without a payment",
-            past -> past.facts.add(new Delivery("event-c", 1, 0)),
+            past -> past.facts.add(Past.delivery("event-c", 1)),
             Kind.GHOST),
         change(
             "a record without an event id",
@@ -121,7 +121,7 @@ class HistoryCheckTest {
             Kind.MISROUTED),
         change(
             "a second email, from another life of the provider",
-            past -> past.facts.add(new Delivery("event-a", 1, 0)),
+            past -> past.facts.add(Past.delivery("event-a", 1)),
             Kind.MAILED_TWICE),
         change(
             "a record the consumers passed over",
@@ -198,7 +198,7 @@ class HistoryCheckTest {
   @Test
   void verdictCountsOneViolationInTheSingular() {
     Past past = Past.of("a");
-    past.change(Delivery.class, it -> new Delivery(it.key(), 2, 0));
+    past.change(Delivery.class, it -> Past.delivery(it.key(), 2));
 
     assertThat(past.judge().toString()).contains("History check: 1 violation\n");
   }
@@ -206,7 +206,7 @@ class HistoryCheckTest {
   @Test
   void verdictShowsOneExampleOfEachKindAndNoPayload() {
     Past past = Past.of("a", "b");
-    past.change(Delivery.class, it -> new Delivery(it.key(), 2, 0));
+    past.change(Delivery.class, it -> Past.delivery(it.key(), 2));
 
     assertThat(past.judge().toString())
         .contains(
@@ -221,7 +221,7 @@ class HistoryCheckTest {
   void ordersOfEarlierDaysAreLeftOutWithAllThatBelongsToThem() {
     Past past = Past.of("a", "b");
     past.neverMailed("event-a");
-    past.facts.add(new Delivery("unknown", 1, 0));
+    past.facts.add(Past.delivery("unknown", 1));
 
     assertThat(kindsSince(past, NOON)).containsExactlyInAnyOrder(Kind.VANISHED, Kind.GHOST);
     assertThat(kindsSince(past, NOON.plusSeconds(1))).containsExactly(Kind.GHOST);

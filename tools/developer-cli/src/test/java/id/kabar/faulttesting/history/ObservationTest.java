@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import id.kabar.faulttesting.history.Fact.DeadLetter;
-import id.kabar.faulttesting.history.Fact.Delivery;
 import id.kabar.faulttesting.history.Fact.ProcessedEvent;
 import id.kabar.faulttesting.history.Verdict.Kind;
 import id.kabar.faulttesting.history.Verdict.Violation;
@@ -111,7 +110,7 @@ class ObservationTest {
   @Test
   void findsADuplicateThatWasSentWhileTheDatabasesWereRead() {
     History first = new History(past.facts);
-    History later = first.with(List.of(new Delivery("event-a", 1, 0)));
+    History later = first.with(List.of(Past.delivery("event-a", 1)));
     var reads = List.of(first, later).iterator();
 
     assertThat(Observation.of(reads::next, service).verdict().violations())
@@ -122,7 +121,7 @@ class ObservationTest {
   @Test
   void readsAgainIfAnEmailWasSentBetweenTwoReadings() {
     History second = new History(Past.of("a", "b").facts);
-    History third = second.with(List.of(new Delivery("event-b", 1, 0)));
+    History third = second.with(List.of(Past.delivery("event-b", 1)));
     var reads = List.of(new History(past.facts), second, third).iterator();
 
     assertThat(Observation.of(reads::next, service).verdict().isClean()).isFalse();
@@ -130,8 +129,8 @@ class ObservationTest {
 
   @Test
   void emailIsForeignOnlyIfKabarHasNoRecordOfIt() {
-    past.facts.add(new Delivery("from-curl", 2, 0));
-    past.facts.add(new Delivery("event-a", 1, 0));
+    past.facts.add(Past.delivery("from-curl", 2));
+    past.facts.add(Past.delivery("event-a", 1));
     past.mailed("event-without-an-order");
 
     assertThat(observe().foreignEmails()).isOne();

@@ -92,7 +92,12 @@ final class Past {
 
   void mailed(String event) {
     facts.add(new ProcessedEvent(event, "SENT", NOON.plusMillis(60)));
-    facts.add(new Delivery(event, 1, 0));
+    facts.add(delivery(event, 1));
+  }
+
+  /** Without duplicate requests or files. */
+  static Delivery delivery(String key, int accepted) {
+    return new Delivery(key, accepted, 0, Delivery.hashOf("customer@example.com"), List.of());
   }
 
   void remove(Class<? extends Fact> kind, String id) {

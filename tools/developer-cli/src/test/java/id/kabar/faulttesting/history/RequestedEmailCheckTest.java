@@ -9,13 +9,9 @@ import id.kabar.faulttesting.history.Fact.OutboxEvent;
 import id.kabar.faulttesting.history.Fact.Outcome;
 import id.kabar.faulttesting.history.Fact.RequestedEmail;
 import id.kabar.faulttesting.history.Verdict.Kind;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -93,13 +89,6 @@ class RequestedEmailCheckTest {
     past.remove(OutboxEvent.class, "email");
     History later = new History(past.facts).since(Past.NOON.plusSeconds(1));
     assertThat(HistoryCheck.judge(later).violations()).isEmpty();
-  }
-
-  @Test
-  void readsDeliveriesOfEarlierVersions(@TempDir Path folder) throws IOException {
-    String line = "{\"delivery\": {\"key\": \"k\", \"accepted\": 1, \"repeated\": 0}}";
-    History history = History.read(Files.writeString(folder.resolve("history.jsonl"), line));
-    assertThat(history.all(Delivery.class)).containsExactly(new Delivery("k", 1, 0));
   }
 
   private void requested(String aggregate, String... files) {

@@ -254,21 +254,6 @@ class RunCheckTest {
   }
 
   @Test
-  void historyOfAnEarlierVersionIsRead(@TempDir Path folder) throws IOException {
-    Path file = folder.resolve("history.jsonl");
-    Files.writeString(
-        file,
-        """
-        {"run":{"format":1,"seed":7,"begunAt":"2026-11-30T12:00:00Z","healedAt":"2026-11-30T12:01:00Z","settledAfter":"PT3S"}}
-        {"event":{"id":"e","position":1,"aggregateId":"a","type":"OrderPaid","payload":null,"createdAt":"2026-11-30T12:00:00Z","stage":{"stage":"pending","attempts":2}}}
-        {"delivery":{"key":"e","accepted":1,"repeated":0,"bodyHash":"0"}}
-        {"audit":{"action":"SHOW"}}
-        """);
-
-    assertThat(HistoryCheck.judge(History.read(file)).figures().unpublished()).isEqualTo(1);
-  }
-
-  @Test
   void invalidFileIsRejectedWithTheLine(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("history.jsonl");
     new History(Past.of("a").facts).write(file);
