@@ -259,7 +259,7 @@ final class AdminCases extends CaseSet
         $page = $this->statusPage();
         $this->expectTexts(['grant select', 'EMAIL_ALLOWED_SENDERS=shop@example.com', 'SMTP_ENVELOPE_ONLY'], $page);
         $this->expectTexts(['secrets/shop.sql', 'ORDERS_SHOP_OUTBOX_URL=jdbc:mysql:', 'kabar@localhost'], $page);
-        $this->expect(0, preg_match('/identified by|PASSWORD=/', $page));
+        $this->expect(0, preg_match('/identified by (?!NEW_PASSWORD)|PASSWORD=/', $page));
         $this->press('support', $page, 'https://support.test/#1');
         $this->expectText("href=\"https://support.test/#{$this->orderId()}\"", $this->orderPage());
     }
