@@ -105,7 +105,19 @@ public final class GivenFeed implements AutoCloseable {
       return Map.of("orderIds", List.of(), "nextCursor", new UUID(0, 0));
     }
     if (uri.startsWith("/shop-outbox")) {
-      return Map.of("enabled", false, "waiting", 0, "late", false, "failed", 0, "rows", List.of());
+      return Map.of(
+          "enabled",
+          false,
+          "waiting",
+          0,
+          "late",
+          false,
+          "failed",
+          0,
+          "rows",
+          List.of(),
+          "failingTasks",
+          List.of());
     }
     if (uri.contains("after=")) {
       long read = Math.max(0, Long.parseLong(uri.replaceFirst(".*after=", "")) - FIRST_POSITION);

@@ -36,7 +36,7 @@ public final class GivenOrders {
 
   /** The response of an order-service that reads no shop's outbox. */
   public static final String NO_SHOP_OUTBOX =
-      "{\"enabled\":false,\"waiting\":0,\"late\":false,\"failed\":0,\"rows\":[]}";
+      "{\"enabled\":false,\"waiting\":0,\"late\":false,\"failed\":0,\"rows\":[],\"failingTasks\":[]}";
 
   private static final Map<String, String> EMPTY_LISTS =
       Map.of(

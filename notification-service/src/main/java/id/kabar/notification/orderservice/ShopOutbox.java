@@ -38,7 +38,7 @@ public record ShopOutbox(
     @Nullable Boolean keepsChanges,
     @Nullable Map<String, Long> recovered,
     @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) @Schema(hidden = true)
-        @Nullable List<String> failingTasks,
+        List<String> failingTasks,
     @Nullable Unread unread,
     @Nullable Instant acceptedAt,
     @Nullable Instant restoredTo) {
@@ -65,7 +65,7 @@ public record ShopOutbox(
 
   public static ShopOutbox unreadable(String problem) {
     return new ShopOutbox(
-        true, problem, 0, null, false, 0, null, List.of(), null, false, false, null, null, null,
-        null, null);
+        true, problem, 0, null, false, 0, null, List.of(), null, false, false, null, List.of(),
+        null, null, null);
   }
 }

@@ -1,6 +1,5 @@
 package id.kabar.notification.operations.alerts;
 
-import static java.util.Objects.requireNonNullElse;
 
 import id.kabar.notification.kafka.ListenerFailures;
 import id.kabar.notification.kafka.Topics;
@@ -57,7 +56,7 @@ record ArrivalConditions(
     found.add(orderService(false));
     found.add(reconciliation());
     if (table.problem() == null) {
-      found.add(ofTasks(requireNonNullElse(table.failingTasks(), List.of())));
+      found.add(ofTasks(table.failingTasks()));
     } else { // order-service's tasks fail for the same cause
       ofOwnTasks().ifPresent(found::add);
     }

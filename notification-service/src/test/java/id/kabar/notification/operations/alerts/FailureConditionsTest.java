@@ -72,8 +72,8 @@ class FailureConditionsTest {
             rows == null
                 ? ShopOutbox.unreadable("connection refused")
                 : new ShopOutbox(
-                    true, null, 0, null, false, rows, 5L, List.of(), null, true, true, null, null,
-                    null, null, null));
+                    true, null, 0, null, false, rows, 5L, List.of(), null, true, true, null,
+                    List.of(), null, null, null));
 
     assertThat(
             conditions.ofReports(

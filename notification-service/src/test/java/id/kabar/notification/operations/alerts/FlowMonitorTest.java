@@ -431,7 +431,8 @@ class FlowMonitorTest {
 
   private static ShopOutbox withFailedRows(boolean late) {
     return new ShopOutbox(
-        true, null, 9, 90L, late, 2, 5L, List.of(), null, true, true, null, null, null, null, null);
+        true, null, 9, 90L, late, 2, 5L, List.of(), null, true, true, null, List.of(), null, null,
+        null);
   }
 
   private static ShopOutbox withFailingTask() {

@@ -28,7 +28,7 @@ class ShopOutboxReportIT extends RunningService {
          "keepsChanges":true,"recovered":{"reports":3,"corrections":2,"erasures":1},
          "unread":{"firstId":8,"lastId":9},"acceptedAt":"2026-11-30T11:00:00Z","restoredTo":"2026-11-29T10:15:00Z"}
         """;
-    ORDERS.shopOutbox(200, backlog);
+    ORDERS.shopOutbox(200, backlog.replaceFirst("\\{", "{\"failingTasks\":[],")); // only for alerts
 
     assertThat(shopOutbox()).isEqualTo(JsonMapper.shared().readTree(backlog));
   }

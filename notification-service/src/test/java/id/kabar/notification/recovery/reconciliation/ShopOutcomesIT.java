@@ -883,7 +883,7 @@ class ShopOutcomesIT {
         get("/shop-outbox")
             .willReturn(
                 okJson(
-                    "{\"enabled\":true,\"waiting\":0,\"late\":false,\"failed\":0,\"rows\":[],"
+                    "{\"enabled\":true,\"waiting\":0,\"late\":false,\"failed\":0,\"rows\":[],\"failingTasks\":[],"
                         + field
                         + "}")));
   }
