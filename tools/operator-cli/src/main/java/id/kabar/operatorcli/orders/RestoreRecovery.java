@@ -141,15 +141,21 @@ public record RestoreRecovery(
     Terminal.info(
         "Open bounces: %s. If support's resend of a failed email was still waiting, it is lost, and `./kabar dead-letters list --state OPEN` shows that email again.",
         causes.at("/BOUNCED/OPEN").asLong(0) + causes.at("/NOT_SENT_BY_PROVIDER/OPEN").asLong(0));
-    printOtherPause();
+    printOtherPauses();
   }
 
-  private void printOtherPause() {
+  private void printOtherPauses() {
     JsonNode sending = sending();
     if (isPaused(sending) && !isOwnPause(sending)) {
       Terminal.caution(
           "Sending is paused by %s, and stays paused until `./kabar notifications resume --reason TEXT`. Waiting emails become dead letters only then.",
           text(sending, "manualBy"));
+    }
+    long unpublished = notifications.get("/reconciliation").at("/balance/unpublished").asLong(0);
+    if (unpublished > 0) {
+      Terminal.caution(
+          "Events that no relay has published yet: %s. If `./kabar outbox status` shows a pause, they wait until `./kabar outbox resume`.",
+          unpublished);
     }
   }
 
@@ -326,7 +332,7 @@ public record RestoreRecovery(
       Terminal.good("Resumed sending.");
     }
     backUp.run();
-    printOtherPause();
+    printOtherPauses();
     Terminal.title("The restore has finished. These steps remain:");
   }
 

@@ -59,6 +59,7 @@ class RestoreRecoveryTest {
   private volatile String unread = "{}";
   private volatile String otherFields = "";
   private volatile boolean emailsRemain = true;
+  private volatile int unpublished;
   private boolean tableIsWhole = true;
   private Duration timeout = Duration.ofMinutes(1);
 
@@ -113,7 +114,17 @@ class RestoreRecoveryTest {
   void saysThatNoEventIsMissingIfNothingHasFailed() {
     assertThat(recovery().await()).isTrue();
 
-    assertThat(output.toString(UTF_8)).contains("no event is missing");
+    assertThat(output.toString(UTF_8)).contains("no event is missing").doesNotContain("relay");
+  }
+
+  @Test
+  void namesTheEventsThatPausedRelaysHoldBack() {
+    unpublished = 5;
+
+    assertThat(finish()).isTrue();
+
+    assertThat(output.toString(UTF_8))
+        .containsSubsequence("Resumed sending", "published yet: 5.", "kabar outbox resume");
   }
 
   @Test
@@ -517,9 +528,15 @@ class RestoreRecoveryTest {
           case "/reconciliation" ->
               """
               {%s'state':'OK','lastRunAt':%s,'ledger':{%s},
-               'balance':{'missing':0,'unread':0,'waiting':%s},'shopOutbox':%s}
+               'balance':{'missing':0,'unread':0,'waiting':%s,'unpublished':%s},'shopOutbox':%s}
               """
-                  .formatted(otherFields, System.nanoTime(), ledger, emailsRemain ? 6 : 0, table);
+                  .formatted(
+                      otherFields,
+                      System.nanoTime(),
+                      ledger,
+                      emailsRemain ? 6 : 0,
+                      unpublished,
+                      table);
           default -> "{}";
         };
     try (exchange) {
