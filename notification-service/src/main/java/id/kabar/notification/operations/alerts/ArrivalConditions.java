@@ -1,6 +1,5 @@
 package id.kabar.notification.operations.alerts;
 
-
 import id.kabar.notification.kafka.ListenerFailures;
 import id.kabar.notification.kafka.Topics;
 import id.kabar.notification.orderservice.OrderDirectory;

@@ -42,7 +42,7 @@ record BounceDiagnostic(
         "Reading the mailbox has made no progress since "
             + since.truncatedTo(ChronoUnit.SECONDS)
             + ", so new bounces may be missing.",
-        "Check the mail server and notification-service's log. If this lasts, restart the service.");
+        "After a start, a large mailbox may only need more time. Otherwise check the mail server and notification-service's log.");
   }
 
   private Finding ofLatestPoll() {
