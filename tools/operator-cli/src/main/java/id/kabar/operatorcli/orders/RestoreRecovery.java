@@ -76,6 +76,8 @@ public record RestoreRecovery(
       printRecovered(backlog.json());
     } else {
       printVerified(report, "no event is missing");
+      printOtherPauses();
+      return true;
     }
     printUnsent(report.at("/balance/waiting").asLong(0));
     return complete;

@@ -171,7 +171,7 @@ class RestoreRecoveryTest {
     assertThat(steps).isEmpty();
     assertThat(output.toString(UTF_8))
         .contains("no record of a restore")
-        .doesNotContain("has finished", "the backup", "Recovered");
+        .doesNotContain("has finished", "the backup", "Recovered", "it is lost");
   }
 
   @ParameterizedTest
