@@ -230,6 +230,7 @@ class InstallIT {
   }
 
   @Test
+  @OnlyInProof(name = "one-server", coveredBy = "ReleasedProviderApiTest")
   void providerBuiltAsTheGuideSaysIsLoadedByTheJarAndByTheImage() throws Exception {
     requireImages();
     Matcher build =

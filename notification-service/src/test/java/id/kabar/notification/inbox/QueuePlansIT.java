@@ -21,6 +21,7 @@ import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.GivenStore;
 import id.kabar.support.addresses.StoredAddress;
 import id.kabar.support.database.SqlFile;
+import id.kabar.testservers.OnlyInProof;
 import id.kabar.testservers.TestPostgres;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** A burst after a quiet period: plans made for empty tables must stay cheap on full ones. */
 @Tag("slow")
 @Tag("sql")
+@OnlyInProof(
+    name = "scenarios",
+    except = "statementsReadFewBuffersWithStatisticsOfEmptyTables",
+    coveredBy = "QueuePlansIT")
 class QueuePlansIT {
 
   private static final int BATCH = 20;

@@ -10,6 +10,7 @@ import id.kabar.notification.provider.Meaning;
 import id.kabar.notification.provider.Reply;
 import id.kabar.notification.status.Situation;
 import id.kabar.serviceclient.ServiceClient;
+import id.kabar.testservers.OnlyInProof;
 import id.kabar.testservers.Postfix;
 import id.kabar.testservers.TestKafka;
 import java.io.IOException;
@@ -30,6 +31,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real Postfix rejects emails with replies that may concern one recipient or the account. */
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    except = "mistypedAddressesDoNotDelayTheNextCustomer",
+    coveredBy = {"PostfixIT", "FailurePolicyIT"})
 class PostfixRejectionsIT extends SeveralInstances {
 
   private static final String CUSTOMER = "budi@example.com";

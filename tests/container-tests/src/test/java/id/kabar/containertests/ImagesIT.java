@@ -3,6 +3,7 @@ package id.kabar.containertests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.serviceclient.Programs;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -149,6 +150,7 @@ class ImagesIT {
   }
 
   @Test
+  @OnlyInProof(name = "containers", coveredBy = "ImagesIT")
   void trainingThatTimesOutLeavesAWorkingImageThatLogsAWarning() {
     String image = "kabar-test/training-timed-out";
     Programs.Result build =

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -33,13 +32,6 @@ class ModelIT {
 
   /** Only the first violation of each is shortened, because that takes dozens of runs. */
   private static final Set<Guarantee> violated = EnumSet.noneOf(Guarantee.class);
-
-  /** Only after these does it matter what the shop's table has kept. */
-  private static final Pattern LOSS = Pattern.compile("LOSE_(SERVER|ORDERS|RESEND)|_BOTH");
-
-  /** These repeat a call under its idempotency key, let keys expire, or have a private subject. */
-  private static final Pattern KEYS =
-      Pattern.compile("SEND_AND_(LOSE_RESPONSE|CRASH)|KILL_SENDER|LOSE_RESEND|WAIT_A_DAY|_PRIVATE");
 
   private static final boolean PROOF = Boolean.getBoolean("kabar.prove");
 
@@ -80,10 +72,8 @@ class ModelIT {
   @MethodSource("knownSequences")
   void guaranteesHoldInAKnownSequence(String steps) {
     check(new Variant(false, true), Sequences.parse(steps)); // no key hides a duplicate
-    if (PROOF || KEYS.matcher(steps).find()) {
+    if (PROOF) {
       check(new Variant(true, true), Sequences.parse(steps));
-    }
-    if (PROOF || LOSS.matcher(steps).find()) {
       check(new Variant(false, false), Sequences.parse(steps));
     }
   }

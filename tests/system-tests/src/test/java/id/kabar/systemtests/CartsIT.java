@@ -2,6 +2,7 @@ package id.kabar.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import id.kabar.testservers.OnlyInProof;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Currency;
@@ -17,10 +18,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Every cart that shop software computes gets a receipt whose printed lines add up. */
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
+@OnlyInProof(
+    name = "carts",
+    coveredBy = {"ReceiptValidationTest", "EmailRendererTest"})
 class CartsIT {
 
   private static final long SEED = Long.getLong("kabar.prove.seed", 19);
-  private static final int CARTS = Proof.size("kabar.carts", 200, 1_000);
+  private static final int CARTS = Integer.getInteger("kabar.carts", 1_000);
 
   /** Fewer than the stub keeps messages. */
   private static final int BATCH = 100;

@@ -38,6 +38,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@OnlyInProof(
+    name = {"scenarios", "data-loss"},
+    coveredBy = {"ReconciliationIT", "BackupRunbookIT"})
 class DataLossIT {
 
   private static final Map<String, String> WITH_KEYS = settings("http", true);
@@ -76,9 +79,6 @@ class DataLossIT {
 
   @Test
   @Order(1) // before the first email without a key
-  @OnlyInProof(
-      name = {"scenarios", "data-loss"},
-      coveredBy = "DataLossIT")
   void laggingStandbyIsPromotedWithIdempotencyKeys() throws IOException {
     List<Purchase> waiting = recoverFromLaggingStandby(WITH_KEYS);
 
@@ -97,9 +97,6 @@ class DataLossIT {
   }
 
   @Test
-  @OnlyInProof(
-      name = {"scenarios", "data-loss"},
-      coveredBy = "DataLossIT")
   void synchronousStandbyIsPromoted() throws IOException {
     Instant from = run(SMTP);
     notifications.attachStandby(true);
@@ -172,9 +169,6 @@ class DataLossIT {
 
   @Test
   @Order(2) // it ends with the settings of the remaining tests, which saves a restart
-  @OnlyInProof(
-      name = {"scenarios", "data-loss"},
-      coveredBy = "DataLossIT")
   void emailsAreLostWhileReconciliationIsOff() throws IOException {
     Instant from = run(WITHOUT_RECONCILIATION);
     List<Purchase> lost = new ArrayList<>(failOverToLaggingStandby().waiting());

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @OnlyInProof(
     name = {"scenarios", "data-loss"},
-    coveredBy = {"DataLossIT", "BackupRunbookIT"})
+    coveredBy = {"ReconciliationIT", "BackupRunbookIT"})
 class DataLossScriptsIT {
 
   @AutoClose private static Kabar kabar;

@@ -86,6 +86,9 @@ class NotificationCrashIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"NotificationCrashIT", "ModelIT"})
   void replayThatAKillInterruptsIsTakenUpWhereItWasLeft(Kabar kabar) {
     kabar.provider().breaks("{\"mode\":\"status\",\"status\":422,\"address\":\"^refused\"}");
     List<Purchase> purchases =

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
+import id.kabar.testservers.OnlyInProof;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    coveredBy = {"OutageIT", "DatabaseOutageIT"})
 class OutageIT {
 
   private static final List<String> SERVICES = List.of(ORDER_SERVICE, RELAY, NOTIFICATION);

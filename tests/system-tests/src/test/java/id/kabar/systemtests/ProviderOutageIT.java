@@ -25,9 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class ProviderOutageIT {
 
-  private static final int EVENTS = Proof.size("kabar.outage.events", 300, 2_000);
+  private static final int EVENTS = Integer.getInteger("kabar.outage.events", 2_000);
 
   @Test
+  @OnlyInProof(name = "outage", coveredBy = "ProviderFailureIT")
   void whatOutlastsTheHoldIsDeadLetteredInSecondsAndSentOnceTheProviderIsBack(Kabar kabar) {
     kabar
         .provider()
@@ -56,6 +57,7 @@ class ProviderOutageIT {
   }
 
   @Test
+  @OnlyInProof(name = "scenarios", coveredBy = "ProviderFailureIT")
   void aFrozenProviderPausesTheListenerAndEverythingIsSentAfterTheThaw(Kabar kabar) {
     kabar.freeze(PROVIDER);
     List<Purchase> purchases = buy(kabar, 40);

@@ -36,6 +36,7 @@ class RelayCrashIT {
   }
 
   @Test
+  @OnlyInProof(name = "scenarios", coveredBy = "CrashIT")
   void relayFrozenPastItsLockLosesItToAnotherAndChangesNothingWhenItThaws(Kabar kabar) {
     leaveAllToOneRelay(kabar);
     Purchase purchase = kabar.shop().place();

@@ -83,6 +83,7 @@ class UpgradeIT {
       """;
 
   @Test
+  @OnlyInProof(name = "upgrade", coveredBy = "ReleasedDatabasesIT")
   void dataOf2577262OpensWhole() throws IOException {
     try (Kabar kabar = open("2577262")) {
       List<String> waiting =

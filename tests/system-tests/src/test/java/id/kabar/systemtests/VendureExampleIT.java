@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.OrderEmail.Kind;
 import id.kabar.testservers.ExternalProgram;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.springframework.util.FileSystemUtils;
 @ExtendWith(RunningKabar.class)
 @ConnectsAShop
 @Tag("slow")
+@OnlyInProof(name = "shops", coveredBy = "LaravelExampleIT")
 class VendureExampleIT {
 
   /** Texts that an email of each kind must contain, from Vendure's tables. */

@@ -118,11 +118,9 @@ class WholeEmailsIT {
     }
   }
 
-  /** SES takes MIME as it is. The others share the conversion and the upload with Postmark. */
+  /** All APIs share the upload, and each adapter's own test compares its files. */
   static List<ProviderApi> overAnApi() {
-    return Proof.LONG
-        ? List.of(ProviderApi.values())
-        : List.of(ProviderApi.POSTMARK, ProviderApi.SES);
+    return Proof.LONG ? List.of(ProviderApi.values()) : List.of(ProviderApi.POSTMARK);
   }
 
   @ParameterizedTest

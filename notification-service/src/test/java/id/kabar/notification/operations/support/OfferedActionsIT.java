@@ -10,6 +10,7 @@ import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.Recipient;
 import id.kabar.notification.status.StateRow;
 import id.kabar.serviceclient.ServiceClient.Response;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Tries each offered action as the support page does, for each row of the table of states. */
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    coveredBy = {"AdviceTest", "SupportActionsIT"})
 class OfferedActionsIT extends RunningService {
 
   private static final String NEW_ADDRESS = "siti@neu.example";

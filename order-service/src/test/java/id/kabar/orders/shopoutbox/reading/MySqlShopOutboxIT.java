@@ -4,12 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.testservers.Database;
 import id.kabar.testservers.MySqlServer;
+import id.kabar.testservers.OnlyInProof;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    except = {
+      "batchIsReadOnce",
+      "doctorNamesCauseAndFix",
+      "eachRowGetsTheOutcomeOfItsOwnEvent",
+      "rejectedOutcomeDelaysNoOtherRowAndFailsTheTaskUntilItIsWritten",
+      "releasedTableWorksAndGainsOutcomesWithTheStatementOfDoctor",
+      "documentedUrlsEncryptAndFailuresNameTls"
+    },
+    coveredBy = {"PostgresShopOutboxIT", "LaravelExampleIT"})
 class MySqlShopOutboxIT extends InnoDbContract {
 
   @BeforeAll

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.testservers.Browser;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -27,6 +28,14 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 /** The dead-letter page in a browser. */
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    except = {
+      "countsAndListsDeadLettersWithTheirHistory",
+      "replaysAfterConfirmation",
+      "replaysByFilterAndShowsTheProgress"
+    },
+    coveredBy = "ColleaguesPageIT")
 class DeadLetterPageIT extends ServiceWithWebhooks {
 
   @RegisterExtension static final Browser browser = new Browser();

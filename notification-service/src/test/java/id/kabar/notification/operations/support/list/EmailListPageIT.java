@@ -6,6 +6,7 @@ import id.kabar.notification.GivenRequestedEmail;
 import id.kabar.notification.OrderPaidRecords;
 import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.testservers.Browser;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,14 @@ import tools.jackson.databind.JsonNode;
 
 /** The support page's list and search, in a browser. */
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    except = {
+      "newEmailAppearsWithoutTakingTheFocus",
+      "filterAndEmailHaveUrlsThatSurviveReloadAndBack",
+      "searchFollowsTypingAndIgnoresALateResponse"
+    },
+    coveredBy = "OrderPageIT")
 class EmailListPageIT extends ServiceWithWebhooks {
 
   @RegisterExtension static final Browser browser = new Browser();
