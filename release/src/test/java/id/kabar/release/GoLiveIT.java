@@ -47,6 +47,10 @@ class GoLiveIT extends ServerWithShop {
     database = MySqlServer.start(Product.MARIADB, "--skip-name-resolve=OFF");
     database.createDatabase("shop");
     database.execute("shop", "create user if not exists ''@localhost");
+    // The anonymous user would hide the application's account for any host.
+    database.execute(
+        "shop",
+        "create user shop@localhost identified by 'shop'; grant all on shop.* to shop@localhost");
     // As in Debian, it accepts the emails of localhost without a login.
     postfix =
         Postfix.start(
