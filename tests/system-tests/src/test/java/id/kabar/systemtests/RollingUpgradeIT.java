@@ -36,10 +36,13 @@ import tools.jackson.databind.JsonNode;
  * back, while customers buy and the provider is unwell: no promise is broken.
  */
 @Tag("slow")
+@OnlyInProof(
+    name = "upgrade",
+    coveredBy = {"UpgradeIT", "ReleasedServerIT"})
 class RollingUpgradeIT {
 
   /** So many pass each mixture of versions. */
-  private static final int EMAILS = Proof.size("kabar.upgrade.emails", 15, 40);
+  private static final int EMAILS = Integer.getInteger("kabar.upgrade.emails", 40);
 
   private static final String UNWELL =
       """
@@ -83,7 +86,6 @@ class RollingUpgradeIT {
   }
 
   @Test
-  @OnlyInProof(name = "upgrade")
   void fromEmailsToOrdersAndBack() {
     LocalStack stack = releasedStack("to-orders-and-back");
     watch(
@@ -99,9 +101,6 @@ class RollingUpgradeIT {
 
   /** {@link UpgradeIT} covers the messages that wait in the released version's inbox. */
   @Test
-  @OnlyInProof(
-      name = "upgrade",
-      coveredBy = {"RollingUpgradeIT", "UpgradeIT"})
   void eitherVersionSendsTheMessagesOfTheOtherOnceAndUnchanged(@TempDir Path templates)
       throws IOException {
     Path today = Checkout.find().sources();

@@ -6,6 +6,7 @@ import id.kabar.notification.ServiceWithWebhooks;
 import id.kabar.notification.sending.state.Routes;
 import id.kabar.notification.store.GivenRefusals;
 import id.kabar.testservers.Browser;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,14 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 /** The overview for operators and readers, in a browser. */
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    except = {
+      "showsTheStateOfSendingAndItsChart",
+      "everyPageShowsADelayAndOnlyOperatorsGetItsCause",
+      "failingTaskClaimsNoDelayAndAppearsBesideOne"
+    },
+    coveredBy = "FlowMonitorTest")
 class OverviewPageIT extends ServiceWithWebhooks {
 
   @RegisterExtension static final Browser browser = new Browser();
