@@ -10,6 +10,7 @@ import id.kabar.localstack.servers.PostgresServer;
 import id.kabar.serviceclient.Programs;
 import id.kabar.systemtests.Shop.Purchase;
 import id.kabar.testservers.ExternalProgram;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -126,6 +127,9 @@ class BackupRunbookIT {
 
   /** No store knows the repeated report, and the provider has no keys that would drop its email. */
   @Test
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"RestoreScriptIT", "RestoreRecoveryTest"})
   void reportThatIsRepeatedBehindABacklogIsNotMailedAfterADroppedDatabase(Kabar kabar)
       throws Exception {
     kabar.scale(NOTIFICATION, 1);
@@ -248,6 +252,9 @@ class BackupRunbookIT {
   }
 
   @Test
+  @OnlyInProof(
+      name = "scenarios",
+      coveredBy = {"RestoreScriptIT", "RestoreRecoveryTest"})
   void declaredMoveWithoutKafkasCheckpointPutsNoEmailInDoubt(Kabar kabar) throws Exception {
     kabar.scale(NOTIFICATION, 1);
     Emails emails = new Emails(kabar);

@@ -128,6 +128,7 @@ class ChaosIT {
 
   /** The pause keeps the email between its lost response and its repeat. */
   @Test
+  @OnlyInProof(name = "scripts", coveredBy = "ObservationTest")
   void checkDoesNotPassBeforeADuplicate(Kabar kabar) throws Exception {
     String since = "--since=" + Instant.now();
     Map<String, Object> reason = Map.of("reason", "test");

@@ -96,6 +96,7 @@ class FlowIT {
   }
 
   @Test
+  @OnlyInProof(name = "scenarios", coveredBy = "FlowMonitorTest")
   void anUnreadableTableIsShownUntilItIsFixed(Kabar kabar) throws Exception {
     check(kabar, "flow_table", "table"::equals);
   }

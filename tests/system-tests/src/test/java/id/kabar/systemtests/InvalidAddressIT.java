@@ -3,6 +3,7 @@ package id.kabar.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.OnlyInProof;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(RunningKabar.class)
 @ConnectsAShop
 @Tag("slow")
+@OnlyInProof(name = "scenarios", coveredBy = "EraseTest")
 class InvalidAddressIT {
 
   private static final String ADDRESS = "\"a b\"@example.com";

@@ -21,17 +21,16 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random faults on all processes and between them, under load: no promise is broken. And where one
  * would be, the history says so.
  *
- * <p>In each build a short schedule, of a seed that never changes unless {@code kabar.prove.seed}
- * or {@code kabar.chaos.seeds} names others; {@code ./kabar prove} takes several long ones.
+ * <p>It runs three schedules from {@code kabar.prove.seed} on, or those of {@code
+ * kabar.chaos.seeds}.
  */
 @Tag("slow")
 class NemesisIT {
 
   private static final int PATIENCE_SECONDS = 1_200; // for a patient end; most take the half
 
-  private static final String MINUTES =
-      System.getProperty("kabar.chaos.minutes", Proof.LONG ? "3" : "0.4");
-  private static final String PER_SECOND = Proof.LONG ? "12" : "4";
+  private static final String MINUTES = System.getProperty("kabar.chaos.minutes", "3");
+  private static final String PER_SECOND = "12";
 
   static List<String> seeds() {
     String named = System.getProperty("kabar.chaos.seeds");
@@ -39,11 +38,14 @@ class NemesisIT {
       return List.of(named.split(",", -1));
     }
     long first = Long.getLong("kabar.prove.seed", 19);
-    return LongStream.range(first, first + (Proof.LONG ? 3 : 1)).mapToObj(Long::toString).toList();
+    return LongStream.range(first, first + 3).mapToObj(Long::toString).toList();
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @OnlyInProof(
+      name = "schedules",
+      coveredBy = {"ModelIT", "EndToEndIT"})
   void noPromiseIsBroken(String seed) throws IOException, InterruptedException {
     Run run = chaos(Map.of(), seed, MINUTES);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.faulttesting.history.Figures;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Shop.Purchase;
+import id.kabar.testservers.OnlyInProof;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +16,9 @@ import tools.jackson.databind.JsonNode;
 /** The history check accounts for what operators do; it runs after the test. */
 @ExtendWith(RunningKabar.class)
 @Tag("slow")
+@OnlyInProof(
+    name = "scenarios",
+    coveredBy = {"HistoryCheckTest", "ModelIT"})
 class OperatorActionsCheckIT {
 
   private static final Map<String, Object> REASON = Map.of("reason", "test");

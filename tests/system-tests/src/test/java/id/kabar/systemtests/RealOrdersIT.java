@@ -52,6 +52,7 @@ class RealOrdersIT {
   }
 
   @Test
+  @OnlyInProof(name = "scenarios", coveredBy = "ModelIT")
   void orderFromBeforeGoLiveGetsOnlyItsShippingNotice(Kabar kabar) {
     report(kabar, "/payments", order("notify", false)).expect(201);
     report(kabar, "/shipments", Map.of("reference", "P-1")).expect(201);
@@ -81,6 +82,7 @@ class RealOrdersIT {
   }
 
   @Test
+  @OnlyInProof(name = "scenarios", coveredBy = "ModelIT")
   void resendCanCorrectTheAddressForTheNextEmail(Kabar kabar) throws Exception {
     report(kabar, "/payments", order("notify", true)).expect(201);
     kabar.awaitConsumed();

@@ -60,9 +60,7 @@ class RelayCrashIT {
   }
 
   @Test
-  @OnlyInProof(
-      name = "scenarios",
-      coveredBy = {"ReplicasIT", "ShutdownIT"})
+  @OnlyInProof(name = "scenarios", coveredBy = "ReplicasIT")
   void relaysThatComeAndGoInOrderNeverPublishAnEventTwice(Kabar kabar) {
     int repeats = kabar.figures().duplicates();
     int before = kabar.figures().records();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import id.kabar.faulttesting.history.Figures;
 import id.kabar.faulttesting.history.History;
+import id.kabar.testservers.OnlyInProof;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RunningKabar.class)
 @CountsCalls
 @Tag("slow")
+@OnlyInProof(name = "scenarios", coveredBy = "StopIT")
 class ShutdownIT {
 
   @Test
