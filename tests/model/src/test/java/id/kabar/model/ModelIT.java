@@ -57,9 +57,11 @@ class ModelIT {
                     Long.parseLong(range[0]), Long.parseLong(range[range.length - 1])));
   }
 
+  /** Only the proof runs them all. The newest come last in the file. */
   static Stream<String> knownSequences() throws IOException {
-    return Files.readAllLines(Path.of("src/test/resources/known-sequences.txt")).stream()
-        .filter(line -> !line.isBlank() && !line.startsWith("#"));
+    return Files.readAllLines(Path.of("src/test/resources/known-sequences.txt")).reversed().stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .limit(PROOF ? Long.MAX_VALUE : 70);
   }
 
   @ParameterizedTest
