@@ -32,9 +32,7 @@ class LaravelExampleIT {
   void sendsOneEmailPerCommitAndNonePerRollbackDespiteKills(Kabar kabar) {
     try (MySqlServer server = MySqlServer.start(Product.MARIADB)) {
       LaravelShop shop = LaravelShop.migrated(server);
-      List<OrderEmail> emails =
-          new ShopCrashRun(kabar, shop, 24)
-              .verify(Proof.size("kabar.shop.kills", 3, 30), Proof.LONG ? 3 : 1);
+      List<OrderEmail> emails = new ShopCrashRun(kabar, shop).verify(30);
 
       assertThat(emails)
           .as("the orders are as varied as intended")

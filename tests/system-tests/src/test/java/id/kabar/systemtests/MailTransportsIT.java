@@ -84,8 +84,7 @@ class MailTransportsIT {
   }
 
   private static void sellDespiteKills(Kabar kabar, MailingShop shop) {
-    new ShopCrashRun(kabar, shop, 24)
-        .verify(Proof.size("kabar.shop.kills", 3, 30), Proof.LONG ? 3 : 1);
+    new ShopCrashRun(kabar, shop).verify(30);
   }
 
   @Test

@@ -203,7 +203,7 @@ class RollingUpgradeIT {
 
   private static void watch(LocalStack stack, Runnable event) {
     long seed = Long.getLong("kabar.prove.seed", 19);
-    Options options = new Options(seed, Duration.ofMinutes(5), Set.of(), 6, Proof.LONG ? 8 : 3);
+    Options options = new Options(seed, Duration.ofMinutes(5), Set.of(), 6, 8);
     Experiment experiment = new Experiment(stack, options, System.out::println);
     try (stack) {
       Verdict verdict =

@@ -30,7 +30,7 @@ final class ShopCrashRun {
 
   private final Kabar kabar;
   private final ExampleShop shop;
-  private final int orders;
+  private final int orders = Proof.size("kabar.shop.orders", 24, 200);
   private final Random random = new Random(SEED);
   private final ServerProcess program;
   private final ServerProcess orderService;
@@ -41,13 +41,9 @@ final class ShopCrashRun {
   /** A kill that is due when the shop has this many orders. */
   private record Kill(int progress, Runnable action) {}
 
-  /**
-   * @param ordersInVerify the number of orders outside the proof
-   */
-  ShopCrashRun(Kabar kabar, ExampleShop shop, int ordersInVerify) {
+  ShopCrashRun(Kabar kabar, ExampleShop shop) {
     this.kabar = kabar;
     this.shop = shop;
-    this.orders = Proof.size("kabar.shop.orders", ordersInVerify, 200);
     Map<String, String> environment = new HashMap<>(shop.environment());
     environment.put("SHOP_SEED", Long.toString(SEED));
     environment.put("SHOP_ORDERS", Integer.toString(orders));
@@ -62,8 +58,14 @@ final class ShopCrashRun {
     this.orderService = kabar.stack().instance(ORDER_SERVICE);
   }
 
-  /** Runs the shop to its end with at most this many kills, and returns the verified emails. */
-  List<OrderEmail> verify(int killsOfShop, int killsOfOrderService) {
+  /**
+   * Runs the shop to its end, and returns the verified emails.
+   *
+   * @param killsInProof how often the proof kills the shop at most
+   */
+  List<OrderEmail> verify(int killsInProof) {
+    int killsOfShop = Proof.size("kabar.shop.kills", 3, killsInProof);
+    int killsOfOrderService = Proof.LONG ? 3 : 1;
     try (program;
         ConnectedShop connected = new ConnectedShop(kabar, shop.database())) {
       program.launch();

@@ -76,8 +76,7 @@ class VendureExampleIT {
     run(shop.environment(), "node dist/shop.js install");
     assertMappingFaultKeptPaymentAndLeftRow(shop.database());
 
-    new ShopCrashRun(kabar, shop, 7)
-        .verify(Proof.size("kabar.shop.kills", 1, 5), Proof.LONG ? 3 : 1);
+    new ShopCrashRun(kabar, shop).verify(5);
 
     assertEmailsShowDetails(kabar, shop.database());
   }
