@@ -111,7 +111,7 @@
 
 		<error-prone.version>2.54.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
-		<plexus-compiler.version>2.16.2</plexus-compiler.version>
+		<plexus-compiler.version>2.16.2</plexus-compiler.version> <!-- the newest release of its module for Error Prone -->
 		<checker-qual.version>4.5.0</checker-qual.version>
 		<jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
 		<jacoco.version>0.8.16</jacoco.version>
