@@ -52,13 +52,6 @@ class CiScriptsTest {
   }
 
   @Test
-  void variableThatSelectedAProofNamesItsStage() throws Exception {
-    Run run = shell(IN_AN_ARCHIVE + "KABAR_CI_PROOF=outage .ci/run upgrade");
-
-    assertThat(run.output()).contains("KABAR_CI_PROOF is ignored", ".ci/run prove:outage");
-  }
-
-  @Test
   void proofOfOneServerFirstBuildsTheImages() throws Exception {
     Run run =
         shell(
@@ -191,7 +184,7 @@ class CiScriptsTest {
     String named =
         shell(
                 """
-                grep -rhzoP --include='*IT.java' --exclude-dir=target '@OnlyInProof\\(\\s*name = [{]?"\\K[^"]+' . | tr '\\0' '\\n'
+                grep -rhzoP --include='*IT.java' --exclude-dir=target '@OnlyInProof\\(\\s*name = "\\K[^"]+' . | tr '\\0' '\\n'
                 """)
             .output();
 

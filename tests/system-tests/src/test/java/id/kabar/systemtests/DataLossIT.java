@@ -39,7 +39,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 @OnlyInProof(
-    name = {"scenarios", "data-loss"},
+    name = "data-loss",
     coveredBy = {"ReconciliationIT", "BackupRunbookIT"})
 class DataLossIT {
 

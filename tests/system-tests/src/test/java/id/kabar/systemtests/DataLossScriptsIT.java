@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 @OnlyInProof(
-    name = {"scenarios", "data-loss"},
+    name = "data-loss",
     coveredBy = {"ReconciliationIT", "BackupRunbookIT"})
 class DataLossScriptsIT {
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ProofCondition.class)
 public @interface OnlyInProof {
 
-  /** The proof, as {@code ./kabar prove --list} names it, and any others that select the class. */
-  String[] name();
+  /** The proof, as {@code ./kabar prove --list} names it. */
+  String name();
 
   /** On a class, the methods that also run in the slow tier. They may be inherited. */
   String[] except() default {};

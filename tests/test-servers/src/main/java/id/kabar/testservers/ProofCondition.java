@@ -21,7 +21,7 @@ final class ProofCondition implements ExecutionCondition {
     return findAnnotation(context.getElement(), OnlyInProof.class)
         .or(() -> findAnnotation(context.getTestClass(), OnlyInProof.class))
         .filter(proof -> !isRunning(proof, context) && !isExcepted(proof, context))
-        .map(proof -> ConditionEvaluationResult.disabled("./kabar prove " + proof.name()[0]))
+        .map(proof -> ConditionEvaluationResult.disabled("./kabar prove " + proof.name()))
         .orElseGet(() -> ConditionEvaluationResult.enabled(null));
   }
 
@@ -29,7 +29,7 @@ final class ProofCondition implements ExecutionCondition {
     return context.getConfigurationParameter("kabar.prove", Boolean::parseBoolean).orElse(false)
         && context
             .getConfigurationParameter("kabar.prove.name")
-            .map(List.of(proof.name())::contains)
+            .map(proof.name()::equals)
             .orElse(true);
   }
 

@@ -17,14 +17,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 class OnlyInProofTest {
 
   @ParameterizedTest
-  @CsvSource({
-    "false, , 0",
-    "false, brokers, 0",
-    "true, , 1",
-    "true, brokers, 1",
-    "true, outage, 1",
-    "true, carts, 0"
-  })
+  @CsvSource({"false, , 0", "false, brokers, 0", "true, , 1", "true, brokers, 1", "true, carts, 0"})
   void runsOnlyInItsOwnProof(String prove, @Nullable String name, long started) {
     TestExecutionSummary summary = run(Example.class, prove, name);
 
@@ -69,7 +62,7 @@ class OnlyInProofTest {
   static class Example {
 
     @Test
-    @OnlyInProof(name = {"brokers", "outage"})
+    @OnlyInProof(name = "brokers")
     void marked() {}
   }
 
