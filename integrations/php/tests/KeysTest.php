@@ -4,9 +4,16 @@ declare(strict_types=1);
 
 namespace Kabar\Mailer\Tests;
 
+use Dotenv\Dotenv;
+use Illuminate\Support\Facades\DB;
+use PHPUnit\Framework\Attributes\TestWith;
+
 /** Kabar has stored keys like these. Never change them, or a repeated email would be sent again. */
 final class KeysTest extends LaravelCase
 {
+    private const APP_KEY = 'base64:+/8AAQIDBAUGBwgJCgsMDQ4PEBESExQVFhcYGRobHB0=';
+    private const QUOTED = '\'a $b #c ${d} \\n "e" 0123456789abc\'';
+
     public function testKeyAndLabelsAreThoseOfEveryRelease(): void
     {
         $cases = [
@@ -20,6 +27,33 @@ final class KeysTest extends LaravelCase
             [$row] = array_slice($this->rows(), -1);
             unset($row['message']);
             $this->assertEquals(['key' => $key, 'to' => $this->to, 'kind' => 'note', 'reference' => '0'], $row);
+        }
+    }
+
+    #[TestWith(['APP_KEY=' . self::APP_KEY, '4b17326762b7dadd'])]
+    #[TestWith(["KABAR_KEY_SALT=\nAPP_KEY=" . self::APP_KEY, '4b17326762b7dadd'])]
+    #[TestWith(["APP_KEY=rotated\nKABAR_KEY_SALT=" . self::APP_KEY, '4b17326762b7dadd'])]
+    #[TestWith(['APP_KEY=' . self::QUOTED, 'f4d27b7668188717'])]
+    #[TestWith(["APP_KEY=rotated\nKABAR_KEY_SALT=" . self::QUOTED, 'f4d27b7668188717'])]
+    #[TestWith(['APP_KEY=', '2c41d9de64d6b8d4'])]
+    #[TestWith(['', '2c41d9de64d6b8d4'])]
+    public function testSecretAndItsCopyInTheSaltGiveTheReleasedKey(string $envFile, string $hash): void
+    {
+        [$environment, $secret] = [$_ENV, config('app.key')];
+        $this->to = 'sari@customers.kabar.example';
+        DB::beginTransaction();
+        try {
+            $_ENV = Dotenv::parse($envFile) + $_ENV;
+            config(['app.key' => env('APP_KEY')]);
+            config(['mail.mailers.kabar' => require Example::FOLDER . '/config/laravel.php']);
+            $_ENV = $environment; // as after config:cache
+
+            $this->send(headers: ['X-Kabar-Key' => 'upgrade']);
+
+            $this->assertSame(["upgrade-$hash"], array_column($this->rows(), 'key'));
+        } finally {
+            DB::rollBack();
+            config(['app.key' => $secret]);
         }
     }
 }

@@ -31,8 +31,9 @@ trait LaravelTable
         return app(Emails::class);
     }
 
-    private function command(): Command
+    private function command(?string $salt = 'salt'): Command
     {
+        config(['mail.mailers.kabar.key_salt' => $salt]);
         return (new Artisan(app(), app('events'), 'test'))->setContainerCommandLoader()->find('kabar:check');
     }
 }

@@ -105,12 +105,24 @@ final class SymfonyTest extends TestCase
 
         $this->send();
         $this->sendWith(['APP_SECRET' => 'rotated', 'KABAR_KEY_SALT' => 'secret']);
+        $this->sendWith(['KABAR_KEY_SALT' => '']);
         $this->sendWith(['APP_SECRET' => 'rotated']);
 
-        [$key, $salted, $rotated] = array_column($this->rows(), 'key');
+        [$key, $salted, $emptySalt, $rotated] = array_column($this->rows(), 'key');
         $this->assertSame('upgrade-f86263888dfb1b4f', $key); // stored by Kabar, so it must never change
-        $this->assertSame($key, $salted);
+        $this->assertSame([$key, $key], [$salted, $emptySalt]);
         $this->assertNotSame($key, $rotated);
+    }
+
+    public function testApplicationWithoutSaltAndSecretSends(): void
+    {
+        $this->email->text('Hello')->getHeaders()->addTextHeader('X-Kabar-Key', 'no-secret');
+
+        $this->sendWith(['APP_SECRET' => '']);
+        $this->sendWith(['APP_SECRET' => null]);
+
+        [$empty, $missing] = array_column($this->rows(), 'key');
+        $this->assertSame($empty, $missing);
     }
 
     public function testFallbackComesFromTheEnvironment(): void
@@ -260,9 +272,10 @@ final class SymfonyTest extends TestCase
         return self::$container->get('app.emails');
     }
 
-    private function command(): Command
+    private function command(?string $salt = 'salt'): Command
     {
-        return self::$container->get('console.command_loader')->get('kabar:check');
+        return $this->inNewInstance(['KABAR_KEY_SALT' => $salt], fn (ContainerInterface $container): Command =>
+            $container->get('console.command_loader')->get('kabar:check')->getCommand());
     }
 
     private function send(): void
@@ -270,15 +283,23 @@ final class SymfonyTest extends TestCase
         self::$container->get('app.mailer')->send($this->email);
     }
 
-    /** @param array<string, string> $variables the environment of a new instance of the application */
+    /** @param array<string, ?string> $variables */
     private function sendWith(array $variables): void
+    {
+        $this->inNewInstance($variables, function (ContainerInterface $container): void {
+            $container->get('app.mailer')->send($this->email);
+            $container->get('app.logger')->cleanLogs();
+        });
+    }
+
+    /** @param array<string, ?string> $variables the environment of a new instance of the application */
+    private function inNewInstance(array $variables, Closure $work): mixed
     {
         [$before, $_ENV] = [$_ENV, $variables + $_ENV];
         try {
             $kernel = clone self::$container->get('kernel');
             $kernel->boot();
-            $kernel->getContainer()->get('app.mailer')->send($this->email);
-            $kernel->getContainer()->get('app.logger')->cleanLogs();
+            return $work($kernel->getContainer());
         } finally {
             $_ENV = $before;
         }

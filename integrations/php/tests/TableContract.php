@@ -22,7 +22,7 @@ trait TableContract
 
     abstract private function emails(): Emails;
 
-    abstract private function command(): Command;
+    abstract private function command(?string $salt = 'salt'): Command;
 
     abstract protected function log(): string;
 
@@ -37,6 +37,16 @@ trait TableContract
         } finally {
             $this->pdo()->exec('alter table elsewhere rename to kabar_outbox');
         }
+    }
+
+    public function testMissingSaltFailsTheCommandAndHidesNoOtherProblem(): void
+    {
+        $this->withRow(function (Closure $update): void {
+            $this->assertCheck(1, 'KABAR_KEY_SALT is not set', salt: null);
+            $this->assertCheck(1, 'KABAR_KEY_SALT is not set', salt: '');
+            $update("created_at = '2020-01-01'");
+            $this->assertCheck(1, 'over five minutes: 1.', salt: null);
+        });
     }
 
     public function testUnreadRowIsLoggedOnceInFiveMinutesAndFailsTheCommand(): void
@@ -191,9 +201,9 @@ trait TableContract
         }
     }
 
-    private function assertCheck(int $code, string $output): void
+    private function assertCheck(int $code, string $output, ?string $salt = 'salt'): void
     {
-        $tester = new CommandTester($this->command());
+        $tester = new CommandTester($this->command($salt));
         $this->assertSame($code, $tester->execute([]), $tester->getDisplay());
         $this->assertStringContainsString($output, $tester->getDisplay());
     }

@@ -25,6 +25,8 @@ final class KabarServiceProvider extends ServiceProvider
         $this->mergeConfigFrom(__DIR__ . '/../../config/laravel.php', 'mail.mailers.kabar');
         $this->app->bind(Outbox::class, fn (): Outbox =>
             new Outbox(app('db'), config('mail.mailers.kabar.connection')));
+        $this->app->when(CheckCommand::class)->needs('$salt')
+            ->give(fn (): string => (string) (config('mail.mailers.kabar.key_salt') ?: ''));
     }
 
     public function boot(): void
@@ -53,8 +55,7 @@ final class KabarServiceProvider extends ServiceProvider
             (is_callable($labels) ? $labels : app($labels))($email, $origins->data($email));
         return new KabarTransport(
             database: app('db'),
-            secret: $config['key_salt'] ?: config('app.key')
-                ?? throw new InvalidArgumentException("Kabar's mailer needs APP_KEY or KABAR_KEY_SALT."),
+            secret: (string) ($config['key_salt'] ?: config('app.key')), // CheckCommand reports a missing salt
             fallback: $config['fallback'] ? $this->fallback($config['fallback']) : null,
             logger: logger(),
             labels: $labels ? $call : null,
