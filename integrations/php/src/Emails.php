@@ -47,7 +47,7 @@ final class Emails
         } catch (Throwable $failure) {
             return match ($fault = Fault::of($failure)) {
                 Fault::NoColumn => null,
-                Fault::Locked, Fault::Other => throw $failure,
+                Fault::Locked, Fault::ReadOnly, Fault::Other => throw $failure,
                 default => throw new RuntimeException("Failed to read kabar_outbox. {$fault->advice()}", 0, $failure),
             };
         }

@@ -15,6 +15,7 @@ enum Fault
     case NoColumn;
     case NoRight;
     case Locked;
+    case ReadOnly;
     case Other;
 
     public static function of(Throwable $failure): self
@@ -31,6 +32,7 @@ enum Fault
             $state === '42703', $state === '42S22', preg_match('/no (such )?column/', $sqlite) === 1 => self::NoColumn,
             $state === '42501', $code === 1142, $code === 1143 => self::NoRight,
             $state === '55P03', $code === 1205 => self::Locked,
+            $state === '25006' => self::ReadOnly,
             default => self::Other,
         };
     }
@@ -46,6 +48,7 @@ enum Fault
             self::NoColumn => 'A column is missing. Compare the table with the scripts in vendor/kabar/mailer/sql.',
             self::NoRight => "Grant the application's database user insert and select on the table.",
             self::Locked => 'A long transaction or a dump locks kabar_outbox. Try again once it has ended.',
+            self::ReadOnly => 'The database is read-only. Set the mailer\'s "connection" to one that can write.',
             self::Other => null,
         };
     }

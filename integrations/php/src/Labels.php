@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Kabar\Mailer;
 
 use Closure;
+use Doctrine\DBAL\Exception\DeadlockException as DoctrineDeadlock;
+use Illuminate\Database\DeadlockException as LaravelDeadlock;
 use Psr\Log\LoggerInterface;
 use Stringable;
 use Symfony\Component\Mime\RawMessage;
@@ -62,6 +64,7 @@ final class Labels
     /** @return ?array<string, string> null if the function failed */
     private function computed(RawMessage $email): ?array
     {
+        $inTransaction = $this->outbox->isInTransaction();
         try {
             $labels = $this->outbox->atomically(fn (): array => ($this->function)($email) ?? []);
             if ($unknown = implode(', ', array_keys(array_diff_key($labels, self::FROM_FUNCTION)))) {
@@ -72,6 +75,10 @@ final class Labels
             }
             return self::pick(self::FROM_FUNCTION, $labels);
         } catch (Throwable $failure) {
+            $isDeadlock = $failure instanceof DoctrineDeadlock || $failure instanceof LaravelDeadlock;
+            if ($inTransaction && ($isDeadlock || !$this->outbox->isInTransaction())) {
+                throw $failure; // the application's transaction is lost, so the row would be committed without it
+            }
             $this->logger->warning("The labels function failed. Only the email's headers apply.", [
                 'exception' => $failure,
             ]);

@@ -6,6 +6,7 @@ namespace Kabar\Mailer;
 
 use Closure;
 use Doctrine\DBAL\Connection as Doctrine;
+use Doctrine\DBAL\DriverManager;
 use Doctrine\DBAL\Exception\DeadlockException;
 use Doctrine\DBAL\Platforms\AbstractMySQLPlatform;
 use Doctrine\DBAL\Platforms\PostgreSQLPlatform;
@@ -21,8 +22,10 @@ final class Outbox
         "insert into kabar_outbox (type, payload, reference_digest) values ('email', ?, ?)";
 
     /** @param ?string $name Laravel's connection, or null for its current default */
-    public function __construct(private readonly Laravel|Doctrine $database, private readonly ?string $name = null)
-    {
+    public function __construct(
+        private readonly Laravel|Connection|Doctrine $database,
+        private readonly ?string $name = null,
+    ) {
     }
 
     /** Escapes all but ASCII, which every database encoding can store. */
@@ -39,6 +42,28 @@ final class Outbox
 
     /** @param array<array<string, mixed>> $payloads inserted together or not at all */
     public function insert(array $payloads, ?string $reference): void
+    {
+        try {
+            $this->insertHere($payloads, $reference);
+        } catch (Throwable $failure) {
+            if (Fault::of($failure) !== Fault::ReadOnly) {
+                throw $failure;
+            }
+            // A read-only transaction has no change with which the email would have to commit.
+            $first = $this->connection();
+            $second = $first instanceof Doctrine
+                ? DriverManager::getConnection($first->getParams(), $first->getConfiguration())
+                : app('db.factory')->make($first->getConfig());
+            try {
+                (new self($second))->insertHere($payloads, $reference);
+            } finally {
+                $second instanceof Doctrine ? $second->close() : $second->disconnect();
+            }
+        }
+    }
+
+    /** @param array<array<string, mixed>> $payloads */
+    private function insertHere(array $payloads, ?string $reference): void
     {
         $withoutColumn = $this->timer('no-reference', seconds: 60);
         if ($reference === null || $withoutColumn->isRunning()) {
@@ -83,6 +108,9 @@ final class Outbox
     public function atomically(Closure $work): mixed
     {
         $connection = $this->connection();
+        if (!$this->isInTransaction()) {
+            $this->replaceLostConnection();
+        }
         if (!$connection instanceof Doctrine) {
             return $connection->transaction($work);
         }
@@ -101,6 +129,21 @@ final class Outbox
         }
         $connection->releaseSavepoint($savepoint);
         return $result;
+    }
+
+    /** The database may have ended a worker's connection since its last job. Both queries go to the primary. */
+    private function replaceLostConnection(): void
+    {
+        $connection = $this->connection();
+        if (!$connection instanceof Doctrine) {
+            $connection->selectFromWriteConnection('select 1'); // Laravel reconnects if this fails
+        } elseif ($connection->isConnected()) {
+            try {
+                $connection->prepare('select 1')->executeQuery();
+            } catch (Throwable) {
+                $connection->close(); // the next statement connects again, or throws
+            }
+        }
     }
 
     public function isInTransaction(): bool
@@ -141,6 +184,6 @@ final class Outbox
     /** Not cached, because an application with tenants replaces Laravel's connections. */
     private function connection(): Connection|Doctrine
     {
-        return $this->database instanceof Doctrine ? $this->database : $this->database->connection($this->name);
+        return $this->database instanceof Laravel ? $this->database->connection($this->name) : $this->database;
     }
 }

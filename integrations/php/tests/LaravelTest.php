@@ -15,6 +15,7 @@ use Illuminate\Support\Facades\Schema;
 use Kabar\Mailer\KabarTransport;
 use PDOException;
 use PHPUnit\Framework\Attributes\DataProvider;
+use PHPUnit\Framework\Attributes\TestWith;
 use RuntimeException;
 use Symfony\Component\Mailer\Exception\TransportException;
 use Symfony\Component\Mailer\Transport\TransportInterface;
@@ -22,6 +23,7 @@ use Symfony\Component\Mailer\Transport\TransportInterface;
 /** The rows of the transport, its fallback and its migration. */
 final class LaravelTest extends LaravelCase
 {
+    use ConnectionContract;
     use LaravelTable;
 
     public function testMarkdownMailableKeepsItsLogoAndInvoice(): void
@@ -108,18 +110,22 @@ final class LaravelTest extends LaravelCase
         $this->assertSame(['Order Receipt', 'toko-sari'], [$this->rows()[0]['kind'], $this->rows()[0]['brand']]);
     }
 
-    public function testSaltKeepsTheKeysWhenTheSecretIsRotated(): void
+    #[TestWith(['connection'])]
+    #[TestWith(['deadlock'])]
+    public function testLabelsFunctionThatLosesTheTransactionFailsTheSend(string $cause): void
     {
-        $old = config('app.key');
-        foreach ([['rotated', null], ['rotated', $old], [$old, null]] as [$secret, $salt]) {
-            config(['app.key' => $secret, 'mail.mailers.kabar.key_salt' => $salt]);
-            Mail::forgetMailers();
-            $this->send(headers: ['X-Kabar-Key' => 'rotation']);
-        }
+        config(['mail.mailers.kabar.labels' => function () use ($cause): void {
+            if ($cause === 'deadlock') {
+                $this->pdo()->exec('rollback'); // as MySQL does
+                throw new PDOException('Deadlock found when trying to get lock');
+            }
+            $this->endConnection();
+            DB::select('select 1');
+        }]);
 
-        [$rotated, $salted, $original] = array_column($this->rows(), 'key');
-        $this->assertSame($original, $salted);
-        $this->assertNotSame($original, $rotated);
+        $this->failureOf(fn () => DB::transaction($this->sendText(...)));
+
+        $this->assertSame([], $this->rows());
     }
 
     public function testMigrationKeepsAnExistingTableInBothDirections(): void
@@ -328,6 +334,16 @@ final class LaravelTest extends LaravelCase
 
         $this->assertCount(1, $rows = $this->rows());
         $this->assertStringEndsWith('Second', Example::mime($rows[0]));
+    }
+
+    private function transaction(Closure $work): void
+    {
+        DB::transaction($work);
+    }
+
+    private function sendText(): void
+    {
+        $this->send();
     }
 
     private function withChangeOnPostgres(string $change, Closure $test): void

@@ -33,6 +33,7 @@ use Symfony\Component\Mime\RawMessage;
 /** What differs from LaravelTest: the container, Twig and Doctrine. */
 final class SymfonyTest extends TestCase
 {
+    use ConnectionContract;
     use TableContract;
 
     private static ContainerInterface $container;
@@ -276,6 +277,17 @@ final class SymfonyTest extends TestCase
     {
         return $this->inNewInstance(['KABAR_KEY_SALT' => $salt], fn (ContainerInterface $container): Command =>
             $container->get('console.command_loader')->get('kabar:check')->getCommand());
+    }
+
+    private function transaction(Closure $work): void
+    {
+        $this->database->transactional($work);
+    }
+
+    private function sendText(): void
+    {
+        $this->email->text('Hello');
+        $this->send();
     }
 
     private function send(): void

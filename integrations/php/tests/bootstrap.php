@@ -29,5 +29,6 @@ $migrator->run($migrator->paths());
 DB::update('update kabar_outbox set created_at = default'); // the rows of an earlier run would be overdue
 
 require_once __DIR__ . '/LaravelCase.php';
+require_once __DIR__ . '/ConnectionContract.php';
 require_once __DIR__ . '/TableContract.php';
 require_once __DIR__ . '/LaravelTable.php';

@@ -1,0 +1,70 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Kabar\Mailer\Tests;
+
+use Closure;
+use Illuminate\Support\Facades\DB;
+use PDO;
+
+/** States of the application's connection that do not matter to SMTP, in both frameworks. */
+trait ConnectionContract
+{
+    abstract private function pdo(): PDO;
+
+    abstract private function transaction(Closure $work): void;
+
+    abstract private function sendText(): void;
+
+    public function testWorkerSendsAfterTheDatabaseEndedItsIdleConnection(): void
+    {
+        $this->endConnection();
+
+        $this->sendText();
+
+        $this->assertCount(1, $this->rows());
+        $this->assertStringNotContainsString('The labels function failed', $this->log());
+    }
+
+    public function testTransactionWhoseConnectionEndedLosesOnlyItsOwnEmail(): void
+    {
+        $this->failureOf(fn () => $this->transaction(function (): void {
+            $this->endConnection();
+            $this->sendText();
+        }));
+        $this->sendText(); // the worker's next job
+
+        $this->assertCount(1, $this->rows());
+    }
+
+    public function testReadOnlyTransactionSendsAndContinues(): void
+    {
+        $set = $this->isPostgres() ? 'set session characteristics as transaction' : 'set session transaction';
+        $this->pdo()->exec("$set read only");
+        try {
+            $this->transaction(function (): void {
+                $this->sendText();
+                $this->assertEquals(1, $this->pdo()->query('select 1')->fetchColumn());
+            });
+        } finally {
+            $this->pdo()->exec("$set read write");
+        }
+
+        $this->assertCount(1, $this->rows());
+    }
+
+    private function endConnection(): void
+    {
+        [$id, $end] = $this->isPostgres()
+            ? ['pg_backend_pid()', 'select pg_terminate_backend(%d, 30000)']
+            : ['connection_id()', 'kill %d'];
+        $administrator = app('db.factory')->make(DB::getConfig());
+        $administrator->statement(sprintf($end, $this->pdo()->query("select $id")->fetchColumn()));
+    }
+
+    private function isPostgres(): bool
+    {
+        return $this->pdo()->getAttribute(PDO::ATTR_DRIVER_NAME) === 'pgsql';
+    }
+}
