@@ -8,6 +8,7 @@ use Closure;
 use Doctrine\DBAL\Connection as Doctrine;
 use Illuminate\Database\DatabaseManager as Laravel;
 use LengthException;
+use Monolog\Handler\HandlerInterface;
 use Psr\EventDispatcher\EventDispatcherInterface;
 use Psr\Log\LoggerInterface;
 use SensitiveParameter;
@@ -33,7 +34,7 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
 
     /**
      * @param string $secret the salt of the hash of each recipient's address
-     * @param ?TransportInterface $fallback sends what Kabar cannot take; without it, such an email throws
+     * @param ?TransportInterface $fallback sends Monolog's emails, and those that Kabar cannot take
      * @param ?callable(RawMessage): ?array<string, mixed> $labels returns an email's key, kind, reference and secret
      * @param ?Closure(RawMessage): ?string $defaultKind for an email with neither a key nor a kind
      * @param ?Closure(RawMessage): array<string, ?string> $origin internal: the labels that the framework implies
@@ -87,6 +88,15 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
     protected function doSend(SentMessage $message): void
     {
         $mime = new Mime($message);
+        if ($this->fallback && self::isFromLogHandler()) {
+            // A rollback or an outage of the database must not lose the email that reports it.
+            try {
+                $this->fallback->send($mime->forFallback(), $message->getEnvelope());
+                return;
+            } catch (Throwable $failure) {
+                error_log("The fallback mailer failed, so a log's email goes to Kabar. {$failure->getMessage()}");
+            }
+        }
         try {
             $content = $mime->isAcceptable
                 ? ['message' => ['mime' => base64_encode($mime->bytes)]]
@@ -114,6 +124,12 @@ final class KabarTransport extends AbstractTransport implements TransportFactory
             throw $failure;
         }
         $this->monitor->afterSend();
+    }
+
+    private static function isFromLogHandler(): bool
+    {
+        $callers = array_column(debug_backtrace(DEBUG_BACKTRACE_IGNORE_ARGS), 'class');
+        return (bool) array_filter($callers, fn (string $class): bool => is_a($class, HandlerInterface::class, true));
     }
 
     private function useFallback(RawMessage $email, Envelope $envelope, string $cause): void
