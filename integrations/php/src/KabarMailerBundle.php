@@ -19,6 +19,11 @@ use Symfony\Component\Mailer\Transport\TransportInterface;
 /** Registers the DSN kabar://default in Symfony. Flex finds this class by its name and its place. */
 final class KabarMailerBundle extends AbstractBundle
 {
+    public function build(ContainerBuilder $container): void
+    {
+        $container->addCompilerPass(new SchemaFilter(), priority: 1); // before DoctrineBundle collects the filters
+    }
+
     public function configure(DefinitionConfigurator $definition): void
     {
         $settings = $definition->rootNode()->children();

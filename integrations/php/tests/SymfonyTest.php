@@ -7,9 +7,13 @@ namespace Kabar\Mailer\Tests;
 use Closure;
 use Doctrine\DBAL\Connection;
 use Doctrine\DBAL\Exception as DatabaseException;
+use Doctrine\ORM\EntityManager;
+use Doctrine\ORM\ORMSetup;
+use Doctrine\ORM\Tools\SchemaTool;
 use Kabar\Mailer\Emails;
 use Kabar\Mailer\KabarTransport;
 use PDO;
+use PHPUnit\Framework\Attributes\TestWith;
 use PHPUnit\Framework\TestCase;
 use Psr\Container\ContainerInterface;
 use Psr\Log\NullLogger;
@@ -124,6 +128,28 @@ final class SymfonyTest extends TestCase
 
         [$empty, $missing] = array_column($this->rows(), 'key');
         $this->assertSame($empty, $missing);
+    }
+
+    #[TestWith(['default'])]
+    #[TestWith(['reports'])]
+    public function testSchemaToolDropsOnlyTheApplicationsTables(string $connection): void
+    {
+        class_exists(EntityManager::class) || require_once 'Doctrine/ORM/autoload.php'; // Debian's package
+        $database = self::$container->get("doctrine.dbal.{$connection}_connection");
+        $configuration = ORMSetup::createAttributeMetadataConfiguration([], isDevMode: true);
+        PHP_VERSION_ID >= 80400 && $configuration->enableNativeLazyObjects(true);
+        $tool = new SchemaTool(new EntityManager($database, $configuration));
+        // Unlike an identity column, a serial one has a sequence that Doctrine sees.
+        $inOtherSchema = $this->isPostgres() ? '; create schema mail create table kabar_outbox (id bigserial)' : '';
+        $database->executeStatement("create table kabar_outbox_notes (id int)$inOtherSchema");
+        try {
+            foreach ([$tool->getUpdateSchemaSql([]), $tool->getDropDatabaseSQL()] as $statements) {
+                $this->assertSame(['DROP TABLE kabar_outbox_notes'], [...preg_grep('/kabar_outbox/', $statements)]);
+            }
+        } finally {
+            $database->executeStatement('drop table kabar_outbox_notes');
+            $inOtherSchema && $database->executeStatement('drop schema mail cascade');
+        }
     }
 
     public function testFallbackComesFromTheEnvironment(): void

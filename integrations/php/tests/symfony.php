@@ -4,11 +4,9 @@
 
 declare(strict_types=1);
 
-use Doctrine\DBAL\Connection;
-use Doctrine\DBAL\DriverManager;
-use Doctrine\DBAL\Tools\DsnParser;
 use Kabar\Mailer\Emails;
 use Kabar\Mailer\KabarMailerBundle;
+use Kabar\Mailer\Tests\DoctrineBundle;
 use Kabar\Mailer\Tests\TemplateLabels;
 use Symfony\Bundle\FrameworkBundle\FrameworkBundle;
 use Symfony\Bundle\TwigBundle\TwigBundle;
@@ -26,6 +24,7 @@ if (!class_exists(TwigBundle::class)) { // Debian's packages
     require_once 'Symfony/Component/Console/autoload.php';
     require_once 'Symfony/Component/Mailer/autoload.php';
 }
+require_once __DIR__ . '/DoctrineBundle.php';
 require_once __DIR__ . '/TemplateLabels.php';
 
 $_ENV['APP_SECRET'] = 'secret';
@@ -33,7 +32,7 @@ $_ENV['APP_SECRET'] = 'secret';
 $kernel = new class ('prod', false) extends Kernel {
     public function registerBundles(): iterable
     {
-        return [new FrameworkBundle(), new TwigBundle(), new KabarMailerBundle()];
+        return [new FrameworkBundle(), new TwigBundle(), new DoctrineBundle(), new KabarMailerBundle()];
     }
 
     public function getProjectDir(): string
@@ -61,11 +60,6 @@ $kernel = new class ('prod', false) extends Kernel {
             $container->setAlias('app.emails', Emails::class)->setPublic(true);
             $container->loadFromExtension('kabar_mailer', ['labels' => TemplateLabels::class]);
             $container->register(TemplateLabels::class);
-            // As DoctrineBundle does, which Debian does not have
-            $drivers = ['mysql' => 'pdo_mysql', 'postgresql' => 'pdo_pgsql'];
-            $url = (new DsnParser($drivers))->parse(getenv('KABAR_TEST_DATABASE_URL'));
-            $container->register('doctrine.dbal.default_connection', Connection::class)
-                ->setFactory([DriverManager::class, 'getConnection'])->addArgument($url)->setPublic(true);
             $container->setAlias('app.mailer', 'mailer')->setPublic(true);
         });
     }
