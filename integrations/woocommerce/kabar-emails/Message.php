@@ -117,7 +117,9 @@ final class Message
         foreach (array_filter(self::lines($this->mail['embeds'])) as $id => $path) {
             $image = ['path' => $path, 'cid' => (string) $id, 'name' => wp_basename($path)];
             $image += ['encoding' => 'base64', 'type' => '', 'disposition' => 'inline'];
-            $mailer->addEmbeddedImage(...array_intersect_key(apply_filters('wp_mail_embed_args', $image), $image));
+            $image = array_intersect_key(apply_filters('wp_mail_embed_args', $image), $image);
+            // In any other encoding, the conversion of line ends would damage the image.
+            $mailer->addEmbeddedImage(...['encoding' => 'base64'] + $image);
         }
         [$paths, $ids] = [array_column($mailer->getAttachments(), 0), array_column($mailer->getAttachments(), 7)];
         self::requireSize(array_sum(array_map(filesize(...), $paths))); // before they are read into memory

@@ -74,6 +74,47 @@ final class Cases extends CaseSet
         $this->expect(2, count($this->mailbox())); // the second note, whose image is unknown
     }
 
+    protected function checkAnImageArrivesWholeInAnyEncoding(): void
+    {
+        $logo = "{$this->site->folder}/wp-includes/images/w-logo-blue.png"; // a PNG has a bare LF in its signature
+        foreach (['binary', '8bit'] as $encoding) {
+            $this->request(function () use ($logo, $encoding): void {
+                add_filter('wp_mail', fn (array $mail): array => ['embeds' => ['logo' => $logo]] + $mail);
+                add_filter('wp_mail_embed_args', fn (array $image): array => ['encoding' => $encoding] + $image);
+                Story::step('note', self::order('card'));
+            });
+        }
+        $encoded = chunk_split(base64_encode(file_get_contents($logo)));
+        $hasLogo = fn (string $row): bool => str_contains(base64_decode(json_decode($row)->message->mime), $encoded);
+        $this->expect([true, true], array_map($hasLogo, $this->sql('select payload from {prefix}rows')));
+    }
+
+    protected function checkAWorkerOutlivesItsConnection(): void
+    {
+        $this->request(function (): void {
+            $order = self::order('card');
+            add_filter('woocommerce_mail_callback_params', function (array $mail): array {
+                $other = new \wpdb(DB_USER, DB_PASSWORD, DB_NAME, DB_HOST);
+                $other->query("kill {$GLOBALS['wpdb']->dbh->thread_id}");
+                return $mail;
+            });
+            Story::step('pay', $order);
+        });
+        $this->request(Story::sweep(...));
+        $this->expect([self::PAID, []], [$this->rows(), $this->mailbox()]);
+    }
+
+    protected function checkWordPressSendsInAReadOnlyTransaction(): void
+    {
+        $this->request(function (): void {
+            $order = self::order('card');
+            $GLOBALS['wpdb']->suppress_errors(); // those of WooCommerce's and other plugins' writes
+            $GLOBALS['wpdb']->query('start transaction read only');
+            WC()->mailer()->emails['WC_Email_Customer_Note']->trigger(['order_id' => $order->get_id()]);
+        });
+        $this->expect([[], 1], [$this->rows(), count($this->mailbox())]);
+    }
+
     protected function checkAFileThatVanishesLeavesNoEmptyEmail(): void
     {
         $this->request(function (): void {
