@@ -20,6 +20,7 @@ class KabarMailConfig(AppConfig):
         checks.register(check_table, checks.Tags.database)
         checks.register(check_database, deploy=True)
         checks.register(check_fallback_sends, deploy=True)
+        checks.register(check_salt, deploy=True)
 
 
 def check_settings(**_: object) -> list[checks.CheckMessage]:
@@ -79,3 +80,14 @@ def check_fallback_sends(**_: object) -> list[checks.CheckMessage]:
         return []
     problem = f"The fallback {name!r} sends nothing, so an email that Kabar cannot take is lost."
     return [checks.Error(problem, hint="Use the SMTP backend, or your provider's.", id="kabar_mail.E005")]
+
+
+def check_salt(**_: object) -> list[checks.CheckMessage]:
+    if conf.own_salt():
+        return []
+    problem = "KABAR_KEY_SALT is not set, so after a rotation of SECRET_KEY, a repeated key sends its email again."
+    hint = (
+        "If this application has sent emails through Kabar, set it to an exact copy of the present SECRET_KEY. "
+        "Otherwise, set it to the output of `openssl rand -hex 16`."
+    )
+    return [checks.Error(problem, hint=hint, id="kabar_mail.E006")]

@@ -4,9 +4,9 @@ import base64
 import copy
 import logging
 import uuid
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from functools import partial
 from time import monotonic
-from traceback import walk_stack
 from typing import Any
 
 from django.conf import settings
@@ -14,26 +14,27 @@ from django.core import mail
 from django.core.exceptions import ImproperlyConfigured
 from django.core.mail import EmailMessage
 from django.core.mail.backends.base import BaseEmailBackend
-from django.db import connections, transaction
+from django.db import DatabaseError, connections
 from django.utils.crypto import salted_hmac
 
-from . import conf, outbox
+from . import conf, database, outbox
 from .fields import UnsupportedEmailError, as_fields
 from .labels import labels_of
 from .mime import as_mime
+from .origin import is_from_log_handler, is_password_reset
 from .text import mailbox
 
 NEEDS_ANYMAIL = ("template_id", "merge_data", "merge_global_data", "merge_headers", "send_at")
 ANYMAIL_BATCH = ("merge_data", "merge_headers", "merge_metadata")
 WARNING_INTERVAL_SECONDS = 60
+READ_ONLY_TRANSACTION = ("25006", 1792)  # the codes of PostgreSQL and MySQL
 
 _paused_until: dict[object, float] = {}  # by a warning's format
 
 
 def _cannot_loop(record: logging.LogRecord) -> bool:
     """A handler may mail each warning, also from a queue. A repeat, or one about a handler's email, goes to stderr."""
-    in_handler = any(frame.f_code is logging.Handler.handle.__code__ for frame, _ in walk_stack(None))
-    if in_handler or monotonic() < _paused_until.get(record.msg, 0):
+    if is_from_log_handler() or monotonic() < _paused_until.get(record.msg, 0):
         logging.StreamHandler().handle(record)
         return False
     _paused_until[record.msg] = monotonic() + WARNING_INTERVAL_SECONDS
@@ -66,6 +67,24 @@ class EmailBackend(BaseEmailBackend):
 def _send(original: EmailMessage) -> None:
     message = copy.copy(original)
     message.extra_headers = {k: v for k, v in original.extra_headers.items() if not k.lower().startswith("x-kabar-")}
+    store = partial(_store, message, partial(labels_of, original, is_password_reset(original)))
+    if not is_from_log_handler():
+        database.run(store)
+    elif not _send_report(message):
+        database.run_apart(store)
+
+
+def _send_report(message: EmailMessage) -> bool:
+    """An error report must not depend on the database, whose failure or rollback it may be about."""
+    try:
+        fallback = fallback_backend()
+        return bool(fallback and fallback.send_messages([message]))
+    except Exception:
+        logger.warning("The fallback backend failed to send an error report. Using Kabar.", exc_info=True)
+        return False
+
+
+def _store(message: EmailMessage, labels: Callable[[], dict[str, Any]]) -> None:
     if features := [name for name in NEEDS_ANYMAIL if _anymail(message, name)]:
         reason = f"Kabar cannot take this email: it uses Anymail's {features[0]}."
         if not hasattr(fallback_backend(), "esp_name"):  # any other backend would mail the placeholders, at once
@@ -77,7 +96,7 @@ def _send(original: EmailMessage) -> None:
     except UnsupportedEmailError as unsupported:
         _use_fallback(message, str(unsupported))
     else:
-        _insert(message.recipients(), labels_of(original) | content)
+        _insert(message.recipients(), labels() | content)
 
 
 def _anymail(message: EmailMessage, name: str) -> object:
@@ -106,7 +125,13 @@ def _insert(recipients: Iterable[str], fields: dict[str, Any]) -> None:
         # Never change this: a repeated email would get a new key, and be sent again.
         digest = salted_hmac("kabar", f"{key} {to.lower()}", secret=conf.key_salt(), algorithm="sha256")
         addresses.setdefault(f"{key}-{digest.hexdigest()[:16]}", to)
-    outbox.insert(addresses, fields)
+    try:
+        outbox.insert(addresses, fields)
+    except DatabaseError as failure:
+        diagnostics = getattr(failure.__cause__, "diag", None)
+        if (diagnostics.sqlstate if diagnostics else next(iter(failure.args), None)) not in READ_ONLY_TRANSACTION:
+            raise
+        database.run_apart(partial(outbox.insert, addresses, fields))  # no write of the caller can be rolled back
 
 
 def _use_fallback(message: EmailMessage, reason: str) -> None:
@@ -114,11 +139,12 @@ def _use_fallback(message: EmailMessage, reason: str) -> None:
     if fallback is None:
         raise UnsupportedEmailError(f"{reason} Set KABAR_FALLBACK_BACKEND.") from None
     logger.warning("%s Using the fallback backend.", reason)
-    transaction.on_commit(
-        lambda: fallback.send_messages([message]),
-        using=conf.database(),
-        robust=connections[conf.database()].in_atomic_block,  # the caller of a commit must not see it as failed
-    )
+    connection = connections[conf.database()]
+    if connection.in_atomic_block and connection.settings_dict["AUTOCOMMIT"]:  # otherwise Django runs no callback
+        # Robust, because the caller of a commit must not see it as failed.
+        connection.on_commit(lambda: fallback.send_messages([message]), robust=True)
+    else:
+        fallback.send_messages([message])
 
 
 def fallback_backend() -> BaseEmailBackend | None:

@@ -1,5 +1,6 @@
 """Reads the settings KABAR_*."""
 
+import os
 import sys
 from collections.abc import Callable, Mapping
 
@@ -15,8 +16,14 @@ def database() -> str:
     return str(getattr(settings, "KABAR_DATABASE", DEFAULT_DB_ALIAS))
 
 
+def own_salt() -> str | bytes:
+    """Empty if it is not set. Nothing is stripped, because it may be a copy of SECRET_KEY."""
+    variable = os.environ.get("KABAR_KEY_SALT", "").encode(errors="surrogateescape")
+    return getattr(settings, "KABAR_KEY_SALT", None) or variable
+
+
 def key_salt() -> str | bytes:
-    salt: str | bytes = getattr(settings, "KABAR_KEY_SALT", None) or settings.SECRET_KEY
+    salt: str | bytes = own_salt() or settings.SECRET_KEY
     return salt
 
 

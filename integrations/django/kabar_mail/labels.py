@@ -9,7 +9,6 @@ from django.core.mail import EmailMessage
 from django.db import transaction
 
 from . import conf
-from .origin import is_password_reset
 from .text import headers_of, to_text, without_blanks
 
 LABELS = ("key", "kind", "reference", "secret")
@@ -21,7 +20,7 @@ MAX_SECRET_SECONDS = 365 * 24 * 3600  # keeps the date valid; Kabar shortens it 
 logger = logging.getLogger("kabar_mail")
 
 
-def labels_of(message: EmailMessage) -> dict[str, Any]:
+def labels_of(message: EmailMessage, is_password_reset: bool) -> dict[str, Any]:
     """Returns the fields of a row other than its recipient and content."""
     headers = headers_of(message)
     given = without_blanks(**{field: headers.get(f"x-kabar-{name}") for name, field in FIELDS.items()})
@@ -38,7 +37,7 @@ def labels_of(message: EmailMessage) -> dict[str, Any]:
                 " The email is private, and support cannot find it by its reference." if "reference" in ignored else "",
             )
     labels = computed | given
-    if is_password_reset(message):
+    if is_password_reset:
         labels.setdefault("expires_in", settings.PASSWORD_RESET_TIMEOUT)
         if "key" not in labels:  # under a new kind, a known key would be sent again
             labels.setdefault("kind", "password-reset")

@@ -1,5 +1,6 @@
-"""Recognizes Django's password reset by the call stack, because Django neither marks that email nor sends a signal."""
+"""Recognizes a password reset and an error report by the call stack, because Django marks neither email."""
 
+import logging
 import sys
 from inspect import currentframe
 from traceback import walk_stack
@@ -7,6 +8,10 @@ from traceback import walk_stack
 from django.core.mail import EmailMessage
 
 from .text import mailbox, to_text
+
+
+def is_from_log_handler() -> bool:
+    return any(frame.f_code is logging.Handler.handle.__code__ for frame, _ in walk_stack(currentframe()))
 
 
 def is_password_reset(message: EmailMessage) -> bool:

@@ -7,7 +7,7 @@ from enum import Enum
 from django.core.exceptions import ImproperlyConfigured
 from django.db import connections, transaction
 
-from . import conf
+from . import conf, database
 from .outbox import digest_of
 
 ROWS = """
@@ -56,6 +56,10 @@ def statuses(reference: object) -> list[EmailStatus]:
 
     Raises ImproperlyConfigured if the table lacks the column reference_digest.
     """
+    return database.run(lambda: _read(reference))
+
+
+def _read(reference: object) -> list[EmailStatus]:
     alias = conf.database()
     connection = connections[alias]
     with transaction.atomic(using=alias), connection.cursor() as cursor:

@@ -7,7 +7,7 @@ from time import monotonic
 
 from django.db import connections, transaction
 
-from . import conf
+from . import conf, database
 
 OVERDUE = "select count(*) from kabar_outbox where status = 'waiting' and type = 'email' and created_at < {limit}"
 # Whether three late emails follow the newest row with an outcome. Fewer may be greylisted, or late repeats.
@@ -43,29 +43,33 @@ def problem() -> str | None:
     alias = conf.database()
     table = f"kabar_outbox of the database {alias!r}"
     try:
-        connection = connections[alias]
-        with transaction.atomic(using=alias), connection.cursor() as cursor:
-            if connection.vendor == "postgresql":
-                cursor.execute(HIDDEN)
-                if cursor.fetchone()[0]:
-                    return f"Failed to check for waiting emails in {table}: row-level security may hide its rows."
-            minutes_ago = MINUTES_AGO[connection.vendor].format
-            cursor.execute(OVERDUE.format(limit=minutes_ago(5)))
-            if count := cursor.fetchone()[0]:
-                return (
-                    f"{count} {'email has' if count == 1 else 'emails have'} waited for more than five minutes in "
-                    f"{table}. Run `kabar doctor`, and check that ORDERS_SHOP_OUTBOX_URL names this database."
-                )
-            cursor.execute("select * from kabar_outbox where 1 = 0")
-            if any(column[0] == "outcome" for column in cursor.description):
-                cursor.execute(STALLED.format(limit=minutes_ago(15)))
-                if cursor.fetchone()[0]:
-                    return (
-                        f"At least three emails in {table} have no outcome after 15 minutes, nor has any later row. "
-                        "Kabar is paused, behind or down; run `kabar doctor`."
-                    )
+        return database.run(lambda: _read_problem(alias, table))
     except Exception as cause:
         return f"Failed to check for waiting emails in {table}: {cause}"
+
+
+def _read_problem(alias: str, table: str) -> str | None:
+    connection = connections[alias]
+    with transaction.atomic(using=alias), connection.cursor() as cursor:
+        if connection.vendor == "postgresql":
+            cursor.execute(HIDDEN)
+            if cursor.fetchone()[0]:
+                return f"Failed to check for waiting emails in {table}: row-level security may hide its rows."
+        minutes_ago = MINUTES_AGO[connection.vendor].format
+        cursor.execute(OVERDUE.format(limit=minutes_ago(5)))
+        if count := cursor.fetchone()[0]:
+            return (
+                f"{count} {'email has' if count == 1 else 'emails have'} waited for more than five minutes in "
+                f"{table}. Run `kabar doctor`, and check that ORDERS_SHOP_OUTBOX_URL names this database."
+            )
+        cursor.execute("select * from kabar_outbox where 1 = 0")
+        if any(column[0] == "outcome" for column in cursor.description):
+            cursor.execute(STALLED.format(limit=minutes_ago(15)))
+            if cursor.fetchone()[0]:
+                return (
+                    f"At least three emails in {table} have no outcome after 15 minutes, nor has any later row. "
+                    "Kabar is paused, behind or down; run `kabar doctor`."
+                )
     return None
 
 

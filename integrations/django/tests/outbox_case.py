@@ -16,6 +16,7 @@ from django.core import mail
 from django.core.mail import EmailMultiAlternatives
 from django.core.management import call_command
 from django.db import connection
+from django.test import override_settings
 
 import project
 
@@ -70,6 +71,11 @@ class OutboxCase(unittest.TestCase):
         self.every_warning.start()
         self.production = patch("kabar_mail.conf.in_test_run", return_value=False)
         self.production.start()
+
+    def use(self, **settings: object) -> None:
+        override = override_settings(**settings)
+        override.enable()
+        self.addCleanup(override.disable)
 
     def rows(self) -> list[Any]:
         return [

@@ -28,13 +28,13 @@ def readme_block(marker: str) -> str:
 
 def readme_settings() -> dict[str, Any]:
     """Uses MAILERS where Django has them, unless WITHOUT_MAILERS is set. Direct emails stay in memory."""
-    code = readme_block("INSTALLED_APPS") + readme_block("EMAIL_BACKEND") + readme_block("DEFAULT_LOGGING")
+    code = readme_block("INSTALLED_APPS") + readme_block("EMAIL_BACKEND")
     values: dict[str, Any] = {
         "INSTALLED_APPS": ("django.contrib.contenttypes", "django.contrib.auth", "django.contrib.admin"),
     }
     if HAS_MAILERS:
         values |= {"MAILERS": {"default": {"BACKEND": IN_MEMORY}}}
-        code = re.sub("(?i).*email_backend.*", "", code) + readme_block("MAILERS") + readme_block("using")
+        code = re.sub("(?i).*email_backend.*", "", code) + readme_block("MAILERS")
     exec(code.replace(".smtp.", ".locmem."), values)
     return {name: value for name, value in values.items() if name.isupper()}
 
@@ -65,6 +65,7 @@ def set_up() -> None:
     settings.configure(
         **readme_settings(),
         SECRET_KEY="only for tests",
+        KABAR_KEY_SALT="only for tests",
         DEFAULT_FROM_EMAIL="Toko Sari <shop@shop.example>",
         DATABASES={"default": database, "orders": dict(database), "sqlite": SQLITE},
         PASSWORD_HASHERS=["django.contrib.auth.hashers.MD5PasswordHasher"],

@@ -1,5 +1,8 @@
 """The migration and the system checks."""
 
+import os
+from unittest.mock import patch
+
 from django.core.checks import run_checks
 from django.core.management import call_command
 from django.db import connections, transaction
@@ -37,6 +40,13 @@ class SetupTest(OutboxCase):
     def test_fallback_that_only_prints_fails_a_check(self) -> None:
         with override_settings(KABAR_FALLBACK_BACKEND="django.core.mail.backends.console.EmailBackend"):
             self.assertIn("kabar_mail.E005", failed_checks())
+
+    @override_settings(KABAR_KEY_SALT=None)
+    def test_missing_salt_fails_only_the_check_of_a_deployment(self) -> None:
+        for variable, failed in (("", ["kabar_mail.E006"]), ("salt", [])):
+            with patch.dict(os.environ, KABAR_KEY_SALT=variable):
+                self.assertEqual(failed_checks(), failed)
+        self.assertNotIn("kabar_mail.E006", [check.id for check in run_checks()])
 
     def test_wrong_setting_fails_a_check(self) -> None:
         self.assertEqual(failed_checks(), [])

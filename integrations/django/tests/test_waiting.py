@@ -46,6 +46,14 @@ class WaitingTest(OwnTableCase):
         age_rows(3)
         self.assertRaisesRegex(CommandError, "^1 email has waited .* 'default'", call_command, "kabar_check")
 
+    def test_command_fails_without_a_salt_and_still_reports_waiting_emails(self) -> None:
+        self.use(KABAR_KEY_SALT=None)
+        self.email().send()
+
+        self.assertRaisesRegex(CommandError, "^KABAR_KEY_SALT is not set", call_command, "kabar_check")
+        age_rows(6)
+        self.assertRaisesRegex(CommandError, "(?s)^1 email has waited .*KABAR_KEY_SALT", call_command, "kabar_check")
+
     def test_command_fails_if_three_late_emails_follow_the_newest_outcome(self) -> None:
         for history in ("sent late late late", "paid late order expired late recent"):
             with self.subTest(history):
