@@ -18,6 +18,7 @@ class KabarMailConfig(AppConfig):
     def ready(self) -> None:
         checks.register(check_settings)
         checks.register(check_table, checks.Tags.database)
+        checks.register(check_table_in_runserver)
         checks.register(check_database, deploy=True)
         checks.register(check_fallback_sends, deploy=True)
         checks.register(check_salt, deploy=True)
@@ -40,8 +41,6 @@ def check_settings(**_: object) -> list[checks.CheckMessage]:
 def check_table(databases: Collection[str] | None = None, **_: object) -> list[checks.CheckMessage]:
     """Only warns, because an error would stop the migration that creates the table."""
     alias = conf.database()
-    if sys.argv[1:2] == ["runserver"]:  # names no database, but connects to look for migrations
-        databases = [alias]
     if not databases or alias not in connections:  # a command that names no database must work without one
         return []
     # A test run replaces only the databases that it names. The others are the real ones.
@@ -62,6 +61,11 @@ def check_table(databases: Collection[str] | None = None, **_: object) -> list[c
         hint = f"Let allow_migrate() of your DATABASE_ROUTERS accept the app kabar_mail on {alias!r}. Then {hint}"
     problem = f"The database {alias!r} has no table kabar_outbox, so sending an email fails."
     return [checks.Warning(problem, hint=hint, id="kabar_mail.W001")]
+
+
+def check_table_in_runserver(**_: object) -> list[checks.CheckMessage]:
+    """That command names no database, so Django skips the checks of databases. It connects to look for migrations."""
+    return check_table([conf.database()]) if sys.argv[1:2] == ["runserver"] else []
 
 
 def check_database(**_: object) -> list[checks.CheckMessage]:
