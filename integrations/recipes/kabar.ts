@@ -1,6 +1,21 @@
 // Turns a Nodemailer message into rows of Kabar's table kabar_outbox. Requires Node.js 26 and Nodemailer 11.4.
 import { createHmac, hash, randomUUID } from 'node:crypto';
-import { createTransport, type SendMailOptions } from 'nodemailer';
+import type { MailDefaults, PluginFunction, SendMailOptions, TransportOptions } from 'nodemailer';
+import Mailer from 'nodemailer/lib/mailer';
+import StreamTransport from 'nodemailer/lib/stream-transport';
+
+/** Copy these from your transporter: both arguments of `createTransport` without the server, and the plugins of `use`. */
+export const settings: Settings = {
+  options: {}, // such as { disableFileAccess: true, disableUrlAccess: true }
+  defaults: {}, // such as { from: 'Toko Sari <shop@shop.example>' }
+  plugins: { compile: [], stream: [] }, // such as compile: [hbs(templateOptions)]
+};
+
+interface Settings {
+  options: TransportOptions;
+  defaults: MailDefaults;
+  plugins: Record<'compile' | 'stream', PluginFunction[]>;
+}
 
 /** The columns that an application inserts. */
 export interface OutboxRow {
@@ -17,7 +32,8 @@ type Labels = Partial<Record<(typeof LABELS)[number], string>>;
 /**
  * Returns one row per recipient, which the caller must insert in its own transaction. Nothing is sent until then.
  *
- * @throws if the email has no recipient, exceeds 7 MiB, or has `X-Kabar-Key` while `KABAR_KEY_SALT` is not set
+ * @throws if the email has no recipient, has a template that no plugin compiles, exceeds 7 MiB,
+ *   or has `X-Kabar-Key` while `KABAR_KEY_SALT` is not set
  */
 export async function outboxRows(mail: SendMailOptions): Promise<OutboxRow[]> {
   const { mime, recipients, labels } = await compose(mail);
@@ -48,7 +64,12 @@ export async function outboxRows(mail: SendMailOptions): Promise<OutboxRow[]> {
 async function compose(mail: SendMailOptions): Promise<{ mime: Buffer; recipients: string[]; labels: Labels }> {
   const recipients: string[] = [];
   const labels: Labels = {};
-  const writer = createTransport({ streamTransport: true, buffer: true, newline: 'windows' });
+  // Unlike createTransport, this connects to no mail server that the options name.
+  const writer = new Mailer(new StreamTransport({ buffer: true, newline: 'windows' }), settings.options, settings.defaults);
+  for (const step of ['compile', 'stream'] as const) {
+    settings.plugins[step].forEach((plugin) => writer.use(step, plugin));
+  }
+  writer.use('compile', rejectUncompiled);
   writer.use('stream', ({ message }, next) => {
     // Nodemailer would drop an invalid address, or throw and roll back the order. With a row, Kabar reports it.
     recipients.push(...message.getEnvelope().to, ...message.getRefusedAddresses().to);
@@ -62,6 +83,13 @@ async function compose(mail: SendMailOptions): Promise<{ mime: Buffer; recipient
   const { message } = await writer.sendMail(mail);
   return { mime: message as Buffer, recipients, labels };
 }
+
+/** Nodemailer ignores the options of a missing plugin, and would write a blank email. */
+const rejectUncompiled: PluginFunction = ({ data }, next) => {
+  const [source] = Object.entries(data).find(([name, value]) => value && /template|markdown/i.test(name)) ?? [];
+  const blank = !(data.html || data.text || data.raw || data.amp || data.alternatives?.length);
+  next(source && blank ? new Error(`The email has "${source}", but no content. Add its plugin to settings in kabar.ts.`) : null);
+};
 
 /** Neither `false`, as from `condition && key`, nor "[object Object]" may become a key that all emails share. */
 function textOf(header: unknown): string | undefined {

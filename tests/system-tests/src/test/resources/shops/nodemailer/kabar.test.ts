@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { pushSchema } from 'drizzle-kit/api';
 import { sql, TransactionRollbackError } from 'drizzle-orm';
 import { drizzle } from 'drizzle-orm/node-postgres';
+import { pgSequence } from 'drizzle-orm/pg-core';
 import { Kysely, PostgresDialect } from 'kysely';
-import type { SendMailOptions } from 'nodemailer';
+import type { PluginFunction, SendMailOptions } from 'nodemailer';
 import pg from 'pg';
-import { outboxRows, type OutboxRow } from './kabar.ts';
+import { outboxRows, settings, type OutboxRow } from './kabar.ts';
 
 interface Payload {
   key: string;
@@ -19,6 +21,7 @@ interface Payload {
 assert.ok(process.env.KABAR_TEST_DATABASE_URL, 'Set KABAR_TEST_DATABASE_URL to a scratch database.');
 const pool = new pg.Pool({ connectionString: process.env.KABAR_TEST_DATABASE_URL, allowExitOnIdle: true });
 
+const readme = readFileSync('integrations/recipes/README.md', 'utf8');
 const address = (name: string) => `node-${name}@customers.kabar.example`;
 
 function email(name: string, options: SendMailOptions = {}): SendMailOptions {
@@ -27,6 +30,10 @@ function email(name: string, options: SendMailOptions = {}): SendMailOptions {
 
 async function payloads(options: SendMailOptions): Promise<Payload[]> {
   return (await outboxRows(email('ani', options))).map((row) => JSON.parse(row.payload) as Payload);
+}
+
+async function mime(options: SendMailOptions): Promise<string> {
+  return atob((await payloads(options))[0].message!.mime);
 }
 
 async function sendWithDrizzle(mail: SendMailOptions, end: 'commit' | 'rollback' = 'commit'): Promise<void> {
@@ -70,10 +77,70 @@ await test('Kysely inserts an email', async () => {
 
 await test('the README shows these inserts', () => {
   const source = readFileSync(import.meta.filename, 'utf8').replace(/\s+/g, ' ');
-  const shown = [...readFileSync('integrations/recipes/README.md', 'utf8').matchAll(/^\/\/ (?:pg|Drizzle|Kysely)\b.*\n((?:.+\n)+)/gm)];
+  const shown = [...readme.matchAll(/^\/\/ (?:pg|Drizzle|Kysely)\b.*\n((?:.+\n)+)/gm)];
 
   assert.equal(shown.length, 3);
   for (const [, insert] of shown) assert.ok(source.includes(insert.replace(/\s+/g, ' ')), insert);
+});
+
+await test("drizzle-kit push leaves the table alone with the README's lines", async () => {
+  const schema = Object.fromEntries(readme.matchAll(/pgSequence\('(\w+)'\)/g).map(([, name]) => [name, pgSequence(name)]));
+  const filter = [...readme.matchAll(/tablesFilter: \['(.+)'\]/g)].map(([, pattern]) => pattern);
+  const changes = async (...plan: [typeof schema, string[]]) =>
+    (await pushSchema(plan[0], drizzle(pool), ['public'], plan[1])).statementsToExecute.filter((it) => it.includes('kabar_outbox'));
+
+  assert.match((await changes({}, [])).join(), /DROP TABLE "kabar_outbox"/);
+  assert.deepEqual(await changes(schema, filter), []);
+});
+
+await test('throws for a template that no plugin has compiled', async () => {
+  for (const source of ['template', 'text_template', 'templateName', 'markdown']) {
+    await assert.rejects(payloads({ text: undefined, [source]: 'receipt' }), new RegExp(`"${source}".*settings`));
+    assert.match(await mime({ text: undefined, html: '<p>Rendered', [source]: 'receipt' }), /Rendered/);
+  }
+  assert.match(await mime({ text: undefined }), /^Subject: Hello/m);
+});
+
+await test("applies the shop's plugins", async (context) => {
+  const render: PluginFunction = ({ data }, next) =>
+    setImmediate(() => {
+      data.html = '<p>Rendered';
+      next();
+    });
+  const copy: PluginFunction = ({ message }, next) => {
+    message.setHeader('Bcc', 'archive@example.com').setHeader('X-Kabar-Secret', 'true');
+    next();
+  };
+  context.mock.property(settings, 'plugins', { compile: [render], stream: [copy] });
+  const mail = { text: undefined, template: 'receipt' };
+
+  assert.match(await mime(mail), /Rendered/);
+  assert.deepEqual((await payloads(mail)).map(({ to, secret }) => [to, secret]), [[address('ani'), true], ['archive@example.com', true]]);
+});
+
+await test("applies the shop's defaults", async (context) => {
+  context.mock.property(settings, 'defaults', { replyTo: 'help@shop.example', headers: { 'X-Kabar-Secret': 'true' } });
+
+  assert.match(await mime({}), /^Reply-To: help@shop.example/m);
+  assert.equal((await payloads({}))[0].secret, true);
+});
+
+await test("applies the shop's limits, and ignores its mail server", async (context) => {
+  const file = { attachments: [{ path: import.meta.filename }] };
+  assert.match(await mime(file), /kabar.test.ts/);
+  const server = new URL(process.env.KABAR_TEST_DATABASE_URL!).host; // the tests' own, in case the recipe connects
+  const smtp = { url: `smtp://${server}`, greetingTimeout: 1000, pool: true, disableFileAccess: true, disableUrlAccess: true };
+  context.mock.property(settings, 'options', smtp);
+
+  await assert.rejects(payloads(file), /File access rejected/);
+  await assert.rejects(payloads({ attachments: [{ href: `http://${server}/` }] }), /Url access rejected/);
+  assert.equal((await payloads({})).length, 1);
+});
+
+await test('overlapping calls keep their own recipients', async () => {
+  const names = ['a', 'b', 'c'].map(address);
+
+  assert.deepEqual((await Promise.all(names.map((to) => payloads({ to })))).flat().map((row) => row.to), names);
 });
 
 await test('headers become fields, in ASCII', async () => {
