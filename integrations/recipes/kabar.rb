@@ -19,15 +19,27 @@ class KabarDelivery
   # @param mail [Mail::Message]
   # @raise if the email has no recipient, exceeds 7 MiB, or has X-Kabar-Key while KABAR_KEY_SALT is not set
   def deliver!(mail)
-    recipients = mail.smtp_envelope_to.uniq(&:downcase)
-    raise ArgumentError, 'The email has no recipient.' if recipients.empty?
-
     fields = fields_of(mail).merge(message: { mime: mime_of(mail) })
     digest = fields[:reference] && OpenSSL::Digest.hexdigest('SHA256', fields[:reference])
-    insert(recipients.map { |to| { key: key_for(label(mail, 'Key'), to), to: to, **fields } }, digest)
+    payloads = recipients_of(mail).map { |to| { key: key_for(label(mail, 'Key'), to), to: address_in(to), **fields } }
+    as_writer { store(payloads, digest) }
+  rescue StandardError => e
+    reveal(e, mail)
+    raise
   end
 
   private
+
+  # Mail splits "Dr. Lund, Ada <ada@example.com>" at the comma, and returns nil for the first part. Kabar reports it.
+  def recipients_of(mail)
+    recipients = mail.smtp_envelope_to.map { |to| to || 'a name without an address' }
+    raise ArgumentError, 'The email has no recipient.' if recipients.empty?
+
+    recipients.uniq { |to| address_in(to).downcase }
+  end
+
+  # Mail keeps a name that it cannot parse, as in "Ada [Sales] <ada@example.com>".
+  def address_in(recipient) = recipient[/\A[^<>@]*<([^<>]+)>\s*\z/, 1] || recipient
 
   def fields_of(mail)
     secret = !(label(mail, 'Secret') || 'no').match?(/\A(0|false|no)\z/i)
@@ -57,12 +69,24 @@ class KabarDelivery
     "#{key}-#{OpenSSL::HMAC.hexdigest('SHA256', salt, "kabar #{key} #{to.downcase}")[0, 16]}"
   end
 
+  def as_writer(&) = ActiveRecord::Base.connected_to(role: ActiveRecord::Base.default_role, &)
+
+  # A read-only transaction has nothing to commit, so its email takes another connection.
+  def store(payloads, digest)
+    pool = ActiveRecord::Base.connection_pool
+    pool.with_connection { |db| insert(db, payloads, digest) }
+  rescue ActiveRecord::StatementInvalid => e
+    raise unless defined?(PG) && e.cause.is_a?(PG::ReadOnlySqlTransaction)
+
+    insert(other = pool.checkout, payloads, digest)
+  ensure
+    pool.checkin(other) if other
+  end
+
   # Nested, so that a failed insert leaves no row and does not abort a PostgreSQL transaction.
-  def insert(payloads, digest)
-    ActiveRecord::Base.connection_pool.with_connection do |db|
-      db.transaction(requires_new: true) do
-        payloads.each { |payload| insert_row(db, [JSON.generate(payload, ascii_only: true), digest]) }
-      end
+  def insert(db, payloads, digest)
+    db.transaction(requires_new: true) do
+      payloads.each { |payload| insert_row(db, [JSON.generate(payload, ascii_only: true), digest]) }
     end
   end
 
@@ -71,6 +95,12 @@ class KabarDelivery
     return db.exec_query(INSERT, 'Kabar', values) if db.adapter_name.match?(/postg/i)
 
     db.execute(ActiveRecord::Base.sanitize_sql([INSERT.gsub(/\$\d/, '?'), *values]))
+  end
+
+  # Without raise_delivery_errors, which Rails switches off in development, Action Mailer logs the email as delivered.
+  def reveal(error, mail)
+    mail.raise_delivery_errors = true if defined?(Rails.env) && Rails.env.development?
+    ActionMailer::Base.logger&.error("Failed to store the email: #{error.message}") unless mail.raise_delivery_errors
   end
 end
 

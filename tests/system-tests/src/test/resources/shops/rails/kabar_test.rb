@@ -1,26 +1,16 @@
 # frozen_string_literal: true
 
-require 'action_mailer'
-require 'active_record'
-require 'minitest/autorun'
-require './integrations/recipes/kabar'
-
-ActiveRecord::Base.establish_connection(ENV.fetch('KABAR_TEST_DATABASE_URL'))
-ActionMailer::Base.delivery_method = :kabar
-
-# Takes its headers from each test.
-class ShopMailer < ActionMailer::Base
-  default from: 'Toko Sari <shop@shop.example>', subject: 'Hello'
-
-  def note(options)
-    mail(body: 'Dear Sari 🌸', **options)
-  end
-end
+require_relative 'shop'
 
 # Leaves its committed rows in the table, where MailTransportsIT lets Kabar deliver them.
-class KabarTest < Minitest::Test
+class KabarTest < ShopTest
   def test_rolls_back_an_email
-    assert_equal 1, payloads(to: address('rollback')).size
+    ActiveRecord::Base.transaction do
+      deliver(to: address('rollback'))
+
+      assert_equal 1, db.select_value("select count(*) from kabar_outbox where payload like '%rails-rollback@%'")
+      raise ActiveRecord::Rollback
+    end
   end
 
   def test_inserts_a_repeated_key_with_cc_and_bcc_and_a_secret
@@ -74,6 +64,24 @@ class KabarTest < Minitest::Test
     ['ani@example.com@example.net', 'Ani'].each { |to| assert_equal to, payloads(to: to).first['to'] }
   end
 
+  def test_name_with_a_comma_gets_a_row_that_kabar_reports_and_its_address_gets_the_email
+    %i[to cc bcc].each do |field|
+      found = payloads(to: nil, field => 'Dr. Lund, Ada <ada@example.com>', 'X-Kabar-Key': '1')
+
+      assert_equal(['a name without an address', 'ada@example.com'], found.map { |row| row['to'] })
+    end
+  end
+
+  # The key is that of 0.14.0.
+  def test_name_that_the_parser_rejects_does_not_cost_the_email
+    row, = payloads(to: 'Ada [Sales] <ada@example.com>', 'X-Kabar-Key': '1')
+    two = 'Ada [Sales] <ada@example.com>, Budi <budi@example.com>'
+
+    assert_equal %w[1-5de4be8cfb38d43a ada@example.com], row.values_at('key', 'to')
+    assert_equal 1, rows(to: 'Ada [Sales] <ada@example.com>', cc: 'Ada@example.com').size
+    assert_equal two, payloads(to: two).first['to']
+  end
+
   def test_only_a_key_requires_the_salt
     salt = ENV.delete('KABAR_KEY_SALT')
 
@@ -89,35 +97,11 @@ class KabarTest < Minitest::Test
   end
 
   def test_failed_insert_leaves_no_row_and_keeps_the_transaction
-    inserted = rolled_back do
+    found = rolled_back do
       db.execute("alter table kabar_outbox add check (payload not like '%rails-full@%') not valid")
       assert_raises(ActiveRecord::StatementInvalid) { deliver(cc: address('full')) }
     end
 
-    assert_empty inserted
-  end
-
-  private
-
-  def address(name) = "rails-#{name}@customers.kabar.example"
-
-  def db = ActiveRecord::Base.connection
-
-  def deliver(**options) = ShopMailer.note({ to: address('ani') }.merge(options)).deliver_now
-
-  def rows(**options) = rolled_back { deliver(**options) }
-
-  def payloads(**options) = rows(**options).map { |row| JSON.parse(row['payload']) }
-
-  # Returns the rows that the block had inserted.
-  def rolled_back
-    last = db.select_value('select coalesce(max(id), 0) from kabar_outbox')
-    inserted = nil
-    ActiveRecord::Base.transaction do
-      yield
-      inserted = db.select_all("select * from kabar_outbox where id > #{last} order by id").to_a
-      raise ActiveRecord::Rollback
-    end
-    inserted
+    assert_empty found
   end
 end

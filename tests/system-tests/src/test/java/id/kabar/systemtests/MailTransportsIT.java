@@ -260,8 +260,12 @@ class MailTransportsIT {
     Path nodeTest =
         Files.copy(shops.resolve("nodemailer/kabar.test.ts"), folder.resolve("kabar.test.ts"));
     run(environment, ExternalProgram.require("node").toString(), nodeTest.toString());
-    Path rubyTest = shops.resolve("rails/kabar_test.rb");
-    run(environment, ExternalProgram.require("ruby").toString(), rubyTest.toString());
+    run(
+        environment,
+        ExternalProgram.require("ruby-trixie").toString(),
+        "-e",
+        "Dir['*_test.rb', base: ARGV[0]].each { require File.join(ARGV[0], _1) }; ARGV.clear",
+        shops.resolve("rails").toString());
   }
 
   private Map<String, String> environment(ExampleDatabase database) {
