@@ -47,10 +47,14 @@ record Databases(DataSource dataSource) {
       try {
         return question.doInConnection(connection);
       } finally {
-        if (!connection.isClosed() && !connection.getAutoCommit()) {
-          connection.rollback();
-        }
+        endTransaction(connection);
       }
+    }
+  }
+
+  static void endTransaction(Connection connection) throws SQLException {
+    if (!connection.isClosed() && !connection.getAutoCommit()) {
+      connection.rollback();
     }
   }
 

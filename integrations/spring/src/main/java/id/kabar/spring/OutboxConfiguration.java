@@ -10,6 +10,8 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -38,9 +40,18 @@ final class OutboxConfiguration {
   Databases kabarDatabases(KabarMailSettings settings, BeanFactory beans, Environment environment)
       throws SQLException {
     String name = settings.dataSource();
-    var databases =
-        new Databases(
-            name == null ? beans.getBean(DataSource.class) : beans.getBean(name, DataSource.class));
+    DataSource dataSource =
+        name == null
+            ? beans.getBeanProvider(DataSource.class).getIfAvailable()
+            : beans.getBean(name, DataSource.class);
+    if (dataSource == null) {
+      throw new StartupFailure(
+          "Kabar needs a JDBC DataSource for the table kabar_outbox.",
+          "Add spring-boot-starter-jdbc and your database's JDBC driver. With R2DBC, also define"
+              + " a DataSource bean, because Spring Boot creates none. Tests can set"
+              + " kabar.mail.direct=true instead.");
+    }
+    var databases = new Databases(dataSource);
     boolean inMemory = databases.areInMemory();
     if (inMemory) {
       log.warn(
@@ -76,8 +87,10 @@ final class OutboxConfiguration {
   }
 
   @Bean
-  Outbox kabarOutbox(Databases databases, TransactionPhases phases) {
-    return new Outbox(databases.dataSource(), phases);
+  Outbox kabarOutbox(
+      Databases databases, TransactionPhases phases, List<DataSourcePoolMetadataProvider> pools) {
+    return new Outbox(
+        databases.dataSource(), phases, new CompositeDataSourcePoolMetadataProvider(pools));
   }
 
   @Bean

@@ -35,7 +35,11 @@ final class TransactionPhases
     OPEN,
     /** Committed or rolled back, but the thread still holds the connection. */
     ENDED,
-    /** No writable transaction of a transaction manager bean, or its outcome is unknown. */
+    /** As OPEN, but read-only. */
+    READING,
+    /** As ENDED, but read-only. */
+    FINISHED_READING,
+    /** No transaction of a transaction manager bean, or its outcome is unknown. */
     NONE
   }
 
@@ -82,11 +86,11 @@ final class TransactionPhases
         && transaction instanceof DefaultTransactionStatus status
         && status.isNewTransaction()
         && status.isNewSynchronization()
-        && !status.isReadOnly()
         && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
         && jdbc.hasConnectionHolder()) {
-      phases.put(jdbc.getConnectionHolder(), Phase.OPEN);
-      registerSynchronization(new EndRecorder(jdbc.getConnectionHolder()));
+      phases.put(jdbc.getConnectionHolder(), status.isReadOnly() ? Phase.READING : Phase.OPEN);
+      Phase end = status.isReadOnly() ? Phase.FINISHED_READING : Phase.ENDED;
+      registerSynchronization(new EndRecorder(jdbc.getConnectionHolder(), end));
     }
   }
 
@@ -99,19 +103,21 @@ final class TransactionPhases
   private final class EndRecorder implements TransactionSynchronization, PriorityOrdered {
 
     private final ConnectionHolder holder;
+    private final Phase end;
 
-    EndRecorder(ConnectionHolder holder) {
+    EndRecorder(ConnectionHolder holder, Phase end) {
       this.holder = holder;
+      this.end = end;
     }
 
     @Override
     public void afterCommit() {
-      phases.put(holder, Phase.ENDED);
+      phases.put(holder, end);
     }
 
     @Override
     public void afterCompletion(int status) {
-      phases.put(holder, status == STATUS_UNKNOWN ? Phase.NONE : Phase.ENDED);
+      phases.put(holder, status == STATUS_UNKNOWN ? Phase.NONE : end);
     }
 
     @Override

@@ -16,7 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
 import java.util.regex.Pattern;
+import org.hibernate.Session;
+import org.hibernate.jdbc.Work;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,16 +33,22 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.PGConnection;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.mail.MailSendException;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.ThrowingConsumer;
 
 /** Every place from which an application can send, on PostgreSQL with a pool of two connections. */
 @Tag("slow")
@@ -219,14 +230,22 @@ class TransactionsIT {
   }
 
   @Test
-  void sendsWithoutATransaction() {
+  void sendsWithoutATransaction() throws Exception {
+    Runnable supports =
+        () ->
+            shop.transaction(PROPAGATION_SUPPORTS)
+                .executeWithoutResult(
+                    none -> {
+                      assertRows(ANI);
+                      shop.send(BUDI);
+                    });
+
     shop.send(ANI);
-    shop.transaction(PROPAGATION_SUPPORTS)
-        .executeWithoutResult(
-            none -> {
-              assertRows(ANI);
-              shop.send(BUDI);
-            });
+    if (autoCommit) {
+      withOneConnection(supports);
+    } else {
+      supports.run(); // on the method's connection, the send would commit its other statements
+    }
 
     assertRows(ANI, BUDI);
   }
@@ -247,24 +266,122 @@ class TransactionsIT {
   }
 
   @Test
-  void throwsAndLogsIfThePoolIsExhausted() throws Exception {
-    var pool = shop.dataSource().unwrap(HikariDataSource.class);
-    // The public setter takes effect only after up to 30 seconds.
-    var running = new DirectFieldAccessor(pool.getHikariPoolMXBean());
-    Runnable send =
+  void sendsAfterTheDatabaseHasEndedTheThreadsConnection() {
+    withIdleConnection(
+        connection -> {
+          int backend = connection.unwrap(PGConnection.class).getBackendPID();
+          otherClient().execute("select pg_terminate_backend(%d, 10000)".formatted(backend));
+          shop.send(ANI);
+          // The failure also makes the pool discard the connection.
+          assertThatThrownBy(() -> execute(connection, "select 1"))
+              .isInstanceOf(SQLException.class);
+        });
+
+    assertRows(ANI);
+  }
+
+  @Test
+  void sendsIfTheThreadsConnectionCannotWrite() {
+    withIdleConnection(
+        connection -> {
+          execute(connection, "set default_transaction_read_only = on"); // as on a replica
+          try {
+            shop.send(ANI);
+            connection.setReadOnly(false); // fails if the send has left a transaction open
+          } finally {
+            execute(connection, "reset default_transaction_read_only");
+          }
+        });
+
+    assertRows(ANI);
+  }
+
+  @Test
+  void readOnlyTransactionsThatHoldThePoolDoNotWaitForEachOther() {
+    var bothHoldAConnection = new Phaser(2);
+    Runnable reader =
         () -> {
-          running.setPropertyValue("connectionTimeout", 50);
+          bothHoldAConnection.arriveAndAwaitAdvance();
           shop.send(ANI);
         };
-    try {
-      assertThatThrownBy(() -> withOneConnection(() -> readOnly(send)))
-          .isInstanceOf(MailSendException.class);
-    } finally {
-      running.setPropertyValue("connectionTimeout", pool.getConnectionTimeout());
+
+    withPoolTimeout(
+        Integer.MAX_VALUE,
+        () ->
+            assertThat(CompletableFuture.allOf(inBackground(reader), inBackground(reader)))
+                .succeedsWithin(Duration.ofSeconds(30)));
+
+    assertRows(ANI, ANI);
+  }
+
+  @Test
+  void readOnlyTransactionWithoutASecondConnectionSendsWhenItEnds() throws Exception {
+    Runnable listener =
+        () -> {
+          assertRows(ANI);
+          shop.send(BUDI);
+        };
+    Runnable failing =
+        () -> {
+          shop.send(ANI);
+          shop.jdbc().execute("select 1 / 0");
+        };
+    Runnable readers =
+        () -> {
+          readOnly(
+              () -> {
+                shop.send(ANI);
+                shop.context.publishEvent(listener);
+              });
+          assertThatThrownBy(() -> readOnly(failing)).isInstanceOf(DataAccessException.class);
+          assertThatThrownBy(() -> readOnly(() -> shop.send(VIOLATES_CONSTRAINT)))
+              .isInstanceOf(MailSendException.class);
+        };
+
+    withOneConnection(
+        () -> {
+          readOnly(() -> assertRows()); // the pool may still be opening this connection
+          withPoolTimeout(50, readers);
+        });
+
+    assertRows(ANI, BUDI, ANI);
+  }
+
+  @Test
+  void throwsAndLogsIfThePoolIsExhausted() throws Exception {
+    Runnable send =
+        () -> assertThatThrownBy(() -> shop.send(ANI)).isInstanceOf(MailSendException.class);
+
+    try (Connection other = shop.dataSource().getConnection()) {
+      assertThat(other.getAutoCommit()).isEqualTo(autoCommit);
+      withOneConnection(() -> withPoolTimeout(50, send));
     }
 
     assertThat(shop.log()).contains("Connection is not available");
     assertRows();
+  }
+
+  /** A caller that has caught the failure may equally go on to send a receipt. */
+  @Test
+  void failedTransactionSendsOnlyFromANewOneOrAfterItsEnd() {
+    Runnable failing =
+        () -> {
+          assertThatThrownBy(() -> shop.commit(() -> shop.jdbc().execute("select 1 / 0")))
+              .isInstanceOf(DataAccessException.class);
+          shop.transaction(PROPAGATION_REQUIRES_NEW).executeWithoutResult(inner -> shop.send(ANI));
+        };
+    Runnable rollbackOnly =
+        () -> {
+          shop.rollBack(() -> {});
+          shop.send(BUDI);
+          failing.run();
+        };
+
+    assertThatThrownBy(() -> shop.commit(rollbackOnly))
+        .isInstanceOf(UnexpectedRollbackException.class);
+    shop.send(ANI);
+
+    assertRows(ANI, ANI);
   }
 
   @Test
@@ -303,6 +420,47 @@ class TransactionsIT {
     transaction.executeWithoutResult(status -> work.run());
   }
 
+  private static CompletableFuture<Void> inBackground(Runnable reader) {
+    return shop.context.getBean(Shop.Application.class).inBackground(() -> readOnly(reader));
+  }
+
+  private static void withPoolTimeout(long millis, Runnable work) {
+    var pool = (HikariDataSource) shop.dataSource();
+    // The public setter takes effect only after up to 30 seconds.
+    var running = new DirectFieldAccessor(pool.getHikariPoolMXBean());
+    running.setPropertyValue("connectionTimeout", millis);
+    try {
+      work.run();
+    } finally {
+      running.setPropertyValue("connectionTimeout", pool.getConnectionTimeout());
+    }
+  }
+
+  /** Holds a connection outside a transaction, as a web request or a SUPPORTS method does. */
+  private void withIdleConnection(Work work) {
+    if (jpa) {
+      var factory = shop.context.getBean(EntityManagerFactory.class);
+      var entities = SharedEntityManagerCreator.createSharedEntityManager(factory);
+      openInView(() -> entities.unwrap(Session.class).doWork(work));
+    } else {
+      ThrowingConsumer<Connection> checked = work::execute;
+      shop.transaction(PROPAGATION_SUPPORTS)
+          .executeWithoutResult(
+              none -> checked.accept(DataSourceUtils.getConnection(shop.dataSource())));
+    }
+  }
+
+  private void execute(Connection connection, String statement) throws SQLException {
+    try (var sql = connection.createStatement()) {
+      sql.execute(autoCommit ? statement : statement + "; commit");
+    }
+  }
+
+  private static JdbcTemplate otherClient() {
+    return new JdbcTemplate(
+        new DriverManagerDataSource(postgres.jdbcUrl("postgres"), "postgres", "postgres"));
+  }
+
   private static void openInView(Runnable request) {
     var factory = shop.context.getBean(EntityManagerFactory.class);
     try (var entities = factory.createEntityManager()) {
@@ -322,11 +480,7 @@ class TransactionsIT {
 
   /** Outside a transaction, another connection verifies that the rows are committed. */
   private static void assertRows(String... recipients) {
-    JdbcTemplate jdbc =
-        isSynchronizationActive()
-            ? shop.jdbc()
-            : new JdbcTemplate(
-                new DriverManagerDataSource(postgres.jdbcUrl("postgres"), "postgres", "postgres"));
+    JdbcTemplate jdbc = isSynchronizationActive() ? shop.jdbc() : otherClient();
     assertThat(
             jdbc.queryForList(
                 "select payload::json ->> 'to' from kabar_outbox order by id", String.class))
