@@ -41,6 +41,11 @@
 			<scope>provided</scope>
 		</dependency>
 		<dependency>
+			<groupId>org.liquibase</groupId>
+			<artifactId>liquibase-core</artifactId>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
 			<scope>provided</scope>
@@ -86,8 +91,8 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.liquibase</groupId>
-			<artifactId>liquibase-core</artifactId>
+			<groupId>org.mockito</groupId>
+			<artifactId>mockito-core</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -167,6 +172,11 @@
 									<groupId>org.springframework.boot</groupId>
 									<artifactId>spring-boot-starter-actuator</artifactId>
 									<version>${oldest-spring-boot.version}</version>
+								</dependency>
+								<dependency>
+									<groupId>org.liquibase</groupId>
+									<artifactId>liquibase-core</artifactId>
+									<version>${liquibase.version}</version>
 								</dependency>
 							</additionalClasspathDependencies>
 						</configuration>

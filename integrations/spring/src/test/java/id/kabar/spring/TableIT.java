@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_SUPPORTS;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.isCurrentTransactionReadOnly;
+import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
 
 import com.zaxxer.hikari.HikariDataSource;
 import id.kabar.localstack.servers.Ports;
@@ -21,6 +25,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import liquibase.CatalogAndSchema;
+import liquibase.changelog.ChangeSet;
+import liquibase.database.Database;
+import liquibase.database.DatabaseFactory;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.diff.DiffGeneratorFactory;
+import liquibase.diff.compare.CompareControl;
+import liquibase.diff.output.DiffOutputControl;
+import liquibase.diff.output.changelog.DiffToChangeLog;
 import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterAll;
@@ -36,11 +49,14 @@ import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.ThrowingConsumer;
 
 /** How the starter creates, checks and reads the table on PostgreSQL. */
 @Tag("slow")
@@ -322,6 +338,65 @@ class TableIT {
   }
 
   @Test
+  void liquibaseDropsTheTableOnlyInDropAll() throws Exception {
+    sql.execute("create table unmapped (id int primary key); create schema app");
+    try (var actual = liquibaseDatabase(database);
+        var entities = liquibaseDatabase(connect("postgres", "app"))) {
+      var diff = DiffGeneratorFactory.getInstance().compare(entities, actual, new CompareControl());
+
+      assertThat(new DiffToChangeLog(diff, new DiffOutputControl()).generateChangeSets())
+          .extracting(ChangeSet::getDescription)
+          .containsExactly("dropTable tableName=unmapped");
+
+      actual.dropDatabaseObjects(CatalogAndSchema.DEFAULT);
+      assertThat(sql.execute(KabarSchema::locations)).isEmpty();
+    }
+  }
+
+  /** A logical replica accepts an insert, which Kabar would never read. */
+  @Test
+  void readOnlyTransactionDoesNotWriteToAReplica() throws Exception {
+    sql.execute("create schema tea");
+    DataSource replica = connect("postgres", "tea");
+    KabarSchema.initialize(replica);
+    var lazy = new LazyConnectionDataSourceProxy(database);
+    lazy.setReadOnlyDataSource(replica);
+    var routing =
+        new AbstractRoutingDataSource() {
+          @Override
+          protected Object determineCurrentLookupKey() {
+            return isCurrentTransactionReadOnly();
+          }
+        };
+    routing.setTargetDataSources(Map.of(false, database, true, replica));
+    routing.afterPropertiesSet();
+
+    for (DataSource source : List.of(lazy, routing)) {
+      var phases = new TransactionPhases();
+      var manager = new DataSourceTransactionManager(source);
+      manager.addListener(phases);
+      var outbox = new Outbox(source, phases, unknown -> null);
+      ThrowingConsumer<String> send =
+          payload -> {
+            new JdbcTemplate(source).execute("select 1");
+            outbox.add(new Rows(List.of(payload), ""));
+          };
+      for (int propagation : List.of(PROPAGATION_REQUIRED, PROPAGATION_SUPPORTS)) {
+        var reading = new TransactionTemplate(manager);
+        reading.setReadOnly(true);
+        reading.setPropagationBehavior(propagation);
+        reading.executeWithoutResult(
+            status -> {
+              send.accept("{}");
+              registerSynchronization(new DeferredSend(() -> send.accept("{}")));
+            });
+      }
+    }
+
+    assertThat(shop.rows()).hasSize(8);
+  }
+
+  @Test
   void failedReportOfAFailedEmailCausesNoFurtherWarning() {
     sql.execute("drop table kabar_outbox");
 
@@ -523,6 +598,11 @@ class TableIT {
     liquibase.setChangeLog(changelog);
     liquibase.setClearCheckSums(true); // bypasses Liquibase's cache of an earlier test
     return liquibase;
+  }
+
+  private static Database liquibaseDatabase(DataSource source) throws Exception {
+    return DatabaseFactory.getInstance()
+        .findCorrectDatabaseImplementation(new JdbcConnection(source.getConnection()));
   }
 
   private static Consumer<GenericApplicationContext> liquibaseInApp(DataSource source) {
