@@ -6,8 +6,10 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.mail.MailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
+import org.springframework.util.ClassUtils;
 
 /**
  * Replaces each {@link JavaMailSenderImpl} bean. Unlike an additional primary bean, this also
@@ -17,6 +19,7 @@ final class SenderReplacement
     implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
 
   private static final Log log = LogFactory.getLog(SenderReplacement.class);
+  private static final String MOCKITO = "org.mockito.Mockito";
 
   private final BeanFactory beans;
 
@@ -24,22 +27,41 @@ final class SenderReplacement
     this.beans = beans;
   }
 
+  /** Replaces the sender before a test's {@code @MockitoSpyBean} wraps it. */
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    return bean.getClass() == JavaMailSenderImpl.class && !isExempt(bean, name)
+        ? new KabarMailSender((JavaMailSenderImpl) bean, beans, settings().direct())
+        : bean;
+  }
+
+  /** The product of a {@code FactoryBean} gets only this callback. */
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    if (!(bean instanceof MailSender) || settings().exemptSenders().contains(name)) {
-      return bean;
-    }
-    if (bean.getClass() == JavaMailSenderImpl.class) {
-      return new KabarMailSender((JavaMailSenderImpl) bean, beans, settings().direct());
-    }
-    if (!(bean instanceof KabarMailSender)) {
+    Object result = postProcessBeforeInitialization(bean, name);
+    if (result instanceof MailSender
+        && !(result instanceof KabarMailSender)
+        && !isExempt(result, name)) {
       log.warn(
           "The mail sender '"
               + name
               + "' has its own class, so it bypasses Kabar unless it delegates to a"
               + " JavaMailSenderImpl bean.");
     }
-    return bean;
+    return result;
+  }
+
+  private boolean isExempt(Object bean, String name) {
+    return settings().exemptSenders().contains(name) || isMock(bean);
+  }
+
+  /** Mockito's mocks and spies have exactly the class that they replace. */
+  private static boolean isMock(Object bean) {
+    return ClassUtils.isPresent(MOCKITO, null)
+        && Boolean.TRUE.equals(
+            new SpelExpressionParser()
+                .parseExpression("T(" + MOCKITO + ").mockingDetails(#root).isMock()")
+                .getValue(bean));
   }
 
   @Override

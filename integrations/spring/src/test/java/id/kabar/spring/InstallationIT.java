@@ -2,6 +2,10 @@ package id.kabar.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockingDetails;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.verifyNoInteractions;
 
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -14,8 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.SpringBootVersion;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.mail.SimpleMailMessage;
@@ -125,16 +131,20 @@ class InstallationIT {
   }
 
   @Test
-  void replacesTheApplicationsOwnSenderUnlessExemptAndWarnsOfASubclass() {
+  void replacesTheApplicationsOwnSenderUnlessExemptOrAMockAndWarnsOfASubclass() {
     var own = new JavaMailSenderImpl();
     own.setProtocol("none");
     own.getJavaMailProperties().setProperty("mail.smtp.auth", "true");
+    JavaMailSenderImpl mock = mock();
     try (var shop =
         new Shop(
             beans -> {
               beans.registerBean("billing", JavaMailSender.class, () -> own);
               beans.registerBean("custom", JavaMailSender.class, () -> new JavaMailSenderImpl() {});
               beans.registerBean("alerts", JavaMailSender.class, JavaMailSenderImpl::new);
+              beans.registerBean("mock", JavaMailSender.class, () -> mock);
+              beans.registerBean("spied", JavaMailSender.class, JavaMailSenderImpl::new);
+              beans.registerBean(SpyBean.class);
             },
             "kabar.mail.exempt-senders=alerts,typo")) {
       var billing = shop.context.getBean("billing", JavaMailSenderImpl.class);
@@ -147,6 +157,11 @@ class InstallationIT {
           .contains("'custom' has its own class", "'typo'")
           .doesNotContain("'billing'", "'alerts'");
       assertThat(shop.context.getBean("alerts")).isExactlyInstanceOf(JavaMailSenderImpl.class);
+      assertThat(shop.context.getBean("mock")).isSameAs(mock);
+      verifyNoInteractions(mock);
+      assertThat(shop.context.getBean("spied"))
+          .isInstanceOf(KabarMailSender.class)
+          .matches(spied -> mockingDetails(spied).isSpy(), "a spy");
     }
   }
 
@@ -221,6 +236,18 @@ class InstallationIT {
   }
 
   @Test
+  void namesAMissingDataSource() {
+    String withoutDatabase =
+        "spring.autoconfigure.exclude="
+            + "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration,"
+            + "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration";
+
+    assertThatThrownBy(() -> new Shop(withoutDatabase).close())
+        .rootCause()
+        .hasMessageContainingAll("R2DBC", "kabar.mail.direct=true");
+  }
+
+  @Test
   void namesAnUnsupportedSpringBoot() {
     assertThatThrownBy(() -> SupportedSpringBoot.require("3.4.13"))
         .hasMessageContainingAll("3.5 or later", "3.4.13", "kabar.mail.enabled=false");
@@ -251,6 +278,20 @@ class InstallationIT {
         new Shop("kabar.mail.enabled=false", "kabar.mail.salt=", "spring.mail.host=127.0.0.1")) {
       assertThat(shop.sender()).isExactlyInstanceOf(JavaMailSenderImpl.class);
       assertThat(shop.context.getBean(EmailStatuses.class).of(1042)).isEmpty();
+    }
+  }
+
+  /** Wraps the bean "spied" at the moment at which {@code @MockitoSpyBean} would. */
+  static final class SpyBean implements BeanPostProcessor, PriorityOrdered {
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      return name.equals("spied") ? spy(bean) : bean;
+    }
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
     }
   }
 }
