@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -46,6 +47,8 @@ class KabarMailSender extends JavaMailSenderImpl {
       "Kabar cannot take this email: it exceeds 7 MiB, or its headers 256 KiB.";
   private static final String DIRECT_WITHOUT_SERVER =
       "kabar.mail.direct needs a mail server. Set spring.mail.host.";
+  private static final Pattern BINARY_PART =
+      Pattern.compile("(?im)^Content-Transfer-Encoding\\s*:\\s*\"?binary");
 
   // Beans are resolved on use, so that a sender does not come to depend on the database's beans.
   private final BeanFactory beans;
@@ -102,6 +105,9 @@ class KabarMailSender extends JavaMailSenderImpl {
     } else {
       requireMailServer(TOO_LARGE + " Set spring.mail.host as a fallback.");
       log.warn(TOO_LARGE + " Using the fallback mail server.");
+    }
+    if (BINARY_PART.matcher(new String(mime, ISO_8859_1)).find()) {
+      log.warn("SMTP's line ends can damage a part in the transfer encoding binary. Use Base64.");
     }
     if (phases().isCommitPending()) {
       registerSynchronization(new DeferredSend(() -> sendDirectly(mime, email.recipients())));

@@ -7,7 +7,10 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 
 import id.kabar.localstack.servers.Ports;
 import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Base64;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.mail.MailSendException;
 import org.springframework.mail.SimpleMailMessage;
@@ -51,9 +55,18 @@ class EmailsIT {
     mailServer = Wiser.create(SMTPServer.port(port).bindAddress(loopback));
     mailServer.start();
     EmailLabeler current = email -> labeler.get().label(email);
+    var alerts = new JavaMailSenderImpl();
+    alerts.setHost(loopback.getHostAddress());
+    alerts.setPort(port);
     shop =
         new Shop(
-            beans -> beans.registerBean(EmailLabeler.class, () -> current),
+            beans -> {
+              beans.registerBean(EmailLabeler.class, () -> current);
+              var definition = new RootBeanDefinition(JavaMailSenderImpl.class, () -> alerts);
+              definition.setDefaultCandidate(false);
+              beans.registerBeanDefinition("alerts", definition);
+            },
+            "kabar.mail.exempt-senders=alerts",
             "spring.mail.host=" + loopback.getHostAddress(),
             "spring.mail.port=" + port);
   }
@@ -91,6 +104,40 @@ class EmailsIT {
     assertThat(shop.rows())
         .hasSize(2)
         .allSatisfy(row -> assertThat(mime(row)).isEqualTo(received()));
+  }
+
+  @Test
+  void rowKeepsTheLineEndsOfABinaryPartSoThatKabarCanRejectIt() throws Exception {
+    MimeMessage built = withBinaryPart(email());
+    var bytes = new ByteArrayInputStream(OutgoingEmail.of(built).toBytes());
+
+    shop.sender().send(built, shop.sender().createMimeMessage(bytes));
+
+    assertThat(shop.rows())
+        .hasSize(2)
+        .allSatisfy(row -> assertThat(mime(row)).contains("Encoding: binary", "a\nb\rc"));
+  }
+
+  @Test
+  void fallbackWarnsOfABinaryPart() throws Exception {
+    shop.sender().send(withBinaryPart(email("X-Large: " + "x\r\n ".repeat(70_000) + "x")));
+
+    assertThat(mailServer.getMessages()).hasSize(1);
+    assertThat(shop.log()).contains("can damage a part in the transfer encoding binary");
+  }
+
+  @Test
+  void exemptSenderReportsAnErrorDespiteTheRollback() {
+    var alerts = shop.context.getBean("alerts", JavaMailSenderImpl.class);
+
+    shop.rollBack(
+        () -> {
+          shop.send(ANI);
+          alerts.send(Shop.receipt("admin@example.com"));
+        });
+
+    assertThat(mailServer.getMessages().stream().map(WiserMessage::getEnvelopeReceiver))
+        .containsExactly("admin@example.com");
   }
 
   @Test
@@ -300,6 +347,14 @@ class EmailsIT {
     } finally {
       shop.sender().setProtocol("smtp");
     }
+  }
+
+  private static MimeMessage withBinaryPart(MimeMessage email) throws MessagingException {
+    var file = new MimeBodyPart();
+    file.setContent("a\nb\rc".getBytes(UTF_8), "application/pdf");
+    file.setHeader("Content-Transfer-Encoding", "binary");
+    email.setContent(new MimeMultipart(file));
+    return email;
   }
 
   private static MimeMessage ofSize(int bytes) throws Exception {
