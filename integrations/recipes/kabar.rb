@@ -69,9 +69,13 @@ class KabarDelivery
     "#{key}-#{OpenSSL::HMAC.hexdigest('SHA256', salt, "kabar #{key} #{to.downcase}")[0, 16]}"
   end
 
-  def as_writer(&) = ActiveRecord::Base.connected_to(role: ActiveRecord::Base.default_role, &)
+  # Any role but the reading one stays, because the application's transaction is on its connection.
+  def as_writer(&)
+    role = ActiveRecord::Base.current_role
+    ActiveRecord::Base.connected_to(role: role == ActiveRecord.reading_role ? ActiveRecord.writing_role : role, &)
+  end
 
-  # A read-only transaction has nothing to commit, so its email takes another connection.
+  # A read-only transaction cannot insert, so its email takes another connection.
   def store(payloads, digest)
     pool = ActiveRecord::Base.connection_pool
     pool.with_connection { |db| insert(db, payloads, digest) }
@@ -100,7 +104,8 @@ class KabarDelivery
   # Without raise_delivery_errors, which Rails switches off in development, Action Mailer logs the email as delivered.
   def reveal(error, mail)
     mail.raise_delivery_errors = true if defined?(Rails.env) && Rails.env.development?
-    ActionMailer::Base.logger&.error("Failed to store the email: #{error.message}") unless mail.raise_delivery_errors
+    cause = error.message[/.*/] # PostgreSQL's second line quotes the row
+    ActionMailer::Base.logger&.error("Failed to store the email: #{cause}") unless mail.raise_delivery_errors
   end
 end
 

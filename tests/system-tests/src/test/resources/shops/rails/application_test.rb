@@ -29,6 +29,17 @@ class ApplicationTest < ShopTest
     end
   end
 
+  def test_role_of_the_application_follows_its_rollback
+    assert_sends(0) do
+      ActiveRecord::Base.connected_to(role: :jobs) do
+        ActiveRecord::Base.transaction do
+          deliver
+          raise ActiveRecord::Rollback
+        end
+      end
+    end
+  end
+
   def test_sends_in_a_read_only_transaction
     assert_sends(2) do
       ActiveRecord::Base.transaction do
@@ -79,12 +90,16 @@ class ApplicationTest < ShopTest
     assert_raises(ArgumentError) { deliver(to: []) }
   end
 
-  def test_logs_an_error_that_production_hides
+  def test_logs_an_error_that_production_hides_without_the_row
     Rails.env = 'production'
-    LOG.reopen(+'')
-    deliver(to: [])
+    rolled_back do
+      db.execute("alter table kabar_outbox add constraint closed check (type = '') not valid")
+      LOG.reopen(+'')
+      deliver(to: 'admin@shop.example')
+    end
 
-    assert_includes LOG.string, 'The email has no recipient.'
+    assert_match(/Failed to store the email: .* "closed"$/, LOG.string)
+    refute_includes LOG.string, 'Failing row'
   ensure
     Rails.env = 'development'
   end

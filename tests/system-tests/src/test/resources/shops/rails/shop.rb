@@ -30,10 +30,10 @@ class Shop < Rails::Application
   initialize!
 end
 
-# Declares both roles.
+# Declares both usual roles, and one of its own.
 class ApplicationRecord < ActiveRecord::Base
   primary_abstract_class
-  connects_to database: { writing: :primary, reading: :replica }
+  connects_to database: { writing: :primary, reading: :replica, jobs: :primary }
 end
 
 # Takes its headers from each test.
