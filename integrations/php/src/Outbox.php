@@ -12,6 +12,7 @@ use Doctrine\DBAL\Platforms\AbstractMySQLPlatform;
 use Doctrine\DBAL\Platforms\PostgreSQLPlatform;
 use Illuminate\Database\Connection;
 use Illuminate\Database\DatabaseManager as Laravel;
+use PDO;
 use Throwable;
 
 /** @internal The table kabar_outbox, on the connection of either framework. */
@@ -49,17 +50,25 @@ final class Outbox
             if (Fault::of($failure) !== Fault::ReadOnly) {
                 throw $failure;
             }
-            // A read-only transaction has no change with which the email would have to commit.
-            $first = $this->connection();
-            $second = $first instanceof Doctrine
-                ? DriverManager::getConnection($first->getParams(), $first->getConfiguration())
-                : app('db.factory')->make($first->getConfig());
+            $second = $this->secondConnection(); // a read-only transaction cannot take the email
             try {
                 (new self($second))->insertHere($payloads, $reference);
             } finally {
                 $second instanceof Doctrine ? $second->close() : $second->disconnect();
             }
         }
+    }
+
+    /** Not persistent, or PDO would return the first connection's handle. */
+    private function secondConnection(): Connection|Doctrine
+    {
+        $first = $this->connection();
+        $own = [PDO::ATTR_PERSISTENT => false];
+        if (!$first instanceof Doctrine) {
+            return app('db.factory')->make(array_replace_recursive($first->getConfig(), ['options' => $own]));
+        }
+        $settings = array_replace_recursive($first->getParams(), ['persistent' => false, 'driverOptions' => $own]);
+        return DriverManager::getConnection($settings, $first->getConfiguration());
     }
 
     /** @param array<array<string, mixed>> $payloads */

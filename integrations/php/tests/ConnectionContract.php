@@ -5,7 +5,10 @@ declare(strict_types=1);
 namespace Kabar\Mailer\Tests;
 
 use Closure;
+use Doctrine\DBAL\Connection as Doctrine;
+use Illuminate\Database\Connection;
 use Illuminate\Support\Facades\DB;
+use Kabar\Mailer\Outbox;
 use PDO;
 
 /** States of the application's connection that do not matter to SMTP, in both frameworks. */
@@ -16,6 +19,9 @@ trait ConnectionContract
     abstract private function transaction(Closure $work): void;
 
     abstract private function sendText(): void;
+
+    /** A new connection whose handle PDO gives to every connection with the same settings. */
+    abstract private function persistentConnection(): Connection|Doctrine;
 
     public function testWorkerSendsAfterTheDatabaseEndedItsIdleConnection(): void
     {
@@ -40,18 +46,35 @@ trait ConnectionContract
 
     public function testReadOnlyTransactionSendsAndContinues(): void
     {
-        $set = $this->isPostgres() ? 'set session characteristics as transaction' : 'set session transaction';
-        $this->pdo()->exec("$set read only");
+        $this->setTransactions($this->pdo(), 'read only');
         try {
             $this->transaction(function (): void {
                 $this->sendText();
                 $this->assertEquals(1, $this->pdo()->query('select 1')->fetchColumn());
             });
         } finally {
-            $this->pdo()->exec("$set read write");
+            $this->setTransactions($this->pdo(), 'read write');
         }
 
         $this->assertCount(1, $this->rows());
+    }
+
+    public function testReadOnlyTransactionOnAPersistentConnectionSendsAndCommits(): void
+    {
+        $connection = $this->persistentConnection();
+        $pdo = $connection instanceof Doctrine ? $connection->getNativeConnection() : $connection->getPdo();
+        $this->setTransactions($pdo, 'read only');
+
+        $connection->beginTransaction();
+        (new Outbox($connection))->insert([['key' => 'persistent']], null);
+        $connection->commit();
+
+        $this->assertSame(1, $this->pdo()->exec('delete from kabar_outbox where payload = \'{"key":"persistent"}\''));
+    }
+
+    private function setTransactions(PDO $pdo, string $mode): void
+    {
+        $pdo->exec('set session ' . ($this->isPostgres() ? 'characteristics as ' : '') . "transaction $mode");
     }
 
     private function endConnection(): void

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Kabar\Mailer\Tests;
 
 use Closure;
+use Illuminate\Database\Connection;
 use Illuminate\Database\Schema\Blueprint;
 use Illuminate\Mail\Events\MessageSent;
 use Illuminate\Mail\Message;
@@ -13,6 +14,7 @@ use Illuminate\Support\Facades\Mail;
 use Illuminate\Support\Facades\Password;
 use Illuminate\Support\Facades\Schema;
 use Kabar\Mailer\KabarTransport;
+use PDO;
 use PDOException;
 use PHPUnit\Framework\Attributes\DataProvider;
 use PHPUnit\Framework\Attributes\TestWith;
@@ -339,6 +341,11 @@ final class LaravelTest extends LaravelCase
     private function transaction(Closure $work): void
     {
         DB::transaction($work);
+    }
+
+    private function persistentConnection(): Connection
+    {
+        return app('db.factory')->make(['options' => [PDO::ATTR_PERSISTENT => true]] + DB::getConfig());
     }
 
     private function sendText(): void

@@ -6,6 +6,7 @@ namespace Kabar\Mailer\Tests;
 
 use Closure;
 use Doctrine\DBAL\Connection;
+use Doctrine\DBAL\DriverManager;
 use Doctrine\DBAL\Exception as DatabaseException;
 use Doctrine\ORM\EntityManager;
 use Doctrine\ORM\ORMSetup;
@@ -308,6 +309,11 @@ final class SymfonyTest extends TestCase
     private function transaction(Closure $work): void
     {
         $this->database->transactional($work);
+    }
+
+    private function persistentConnection(): Connection
+    {
+        return DriverManager::getConnection(['persistent' => true] + $this->database->getParams());
     }
 
     private function sendText(): void
