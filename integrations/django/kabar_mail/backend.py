@@ -131,7 +131,7 @@ def _insert(recipients: Iterable[str], fields: dict[str, Any]) -> None:
         diagnostics = getattr(failure.__cause__, "diag", None)
         if (diagnostics.sqlstate if diagnostics else next(iter(failure.args), None)) not in READ_ONLY_TRANSACTION:
             raise
-        database.run_apart(partial(outbox.insert, addresses, fields))  # no write of the caller can be rolled back
+        database.run_apart(partial(outbox.insert, addresses, fields))  # the transaction cannot take the email
 
 
 def _use_fallback(message: EmailMessage, reason: str) -> None:

@@ -25,7 +25,7 @@ def run(work: Callable[[], T]) -> T:
     if _in_transaction() or not asyncio._get_running_loop():  # DJANGO_ALLOW_ASYNC_UNSAFE lets a coroutine begin one
         return _with_threads_connection(work)
     with _loop_hidden():
-        if connections[conf.database()].in_atomic_block:  # around asyncio.run()
+        if _in_transaction():  # around asyncio.run()
             return work()
     result = _in_transaction_of_orm_thread(work)
     return result[0] if result else run_apart(work)

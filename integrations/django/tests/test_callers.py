@@ -17,7 +17,7 @@ from django.test import override_settings
 from django.utils import translation
 
 from kabar_mail import statuses
-from outbox_case import MIB, OwnTableCase, body, sql
+from outbox_case import MIB, OwnTableCase, body, new_address, sql
 
 T = TypeVar("T")
 
@@ -116,13 +116,15 @@ class ThreadsTest(CallerCase):
         self.assertEqual(len(mail.outbox), 1)
 
     def test_read_only_transaction_sends_at_once_and_stays_usable(self) -> None:
+        self.to = new_address()  # a customer, whom the server's log must not name
+        self.send()
         with transaction.atomic():
             sql("set transaction read only")
             self.send()
             self.assertEqual(sql("select 1"), [1])
             transaction.set_rollback(True)
 
-        self.assertEqual(len(self.rows()), 1)
+        self.assertEqual(len(self.rows()), 2)
 
 
 class CoroutinesTest(CallerCase):
@@ -158,6 +160,16 @@ class CoroutinesTest(CallerCase):
                 transaction.set_rollback(rollback)
 
         self.assertEqual((self.texts(), len(mail.outbox)), (["asgiref False", "asyncio False"], 2))
+
+    def test_email_follows_a_manual_transaction_around_the_coroutine(self) -> None:
+        transaction.set_autocommit(False)
+        try:
+            asyncio.run(self.send_in_coroutine())
+        finally:
+            transaction.rollback()
+            transaction.set_autocommit(True)
+
+        self.assertEqual(self.rows(), [])
 
     def test_email_follows_a_transaction_that_an_asgi_request_began(self) -> None:
         async def view(rollback: bool) -> None:
