@@ -30,7 +30,7 @@ class CreateKabarOutbox < ActiveRecord::Migration[7.2]
   # schema.rb loses an identity column, but keeps this equivalent of bigserial.
   def up
     execute TABLE unless table_exists?(:kabar_outbox)
-    execute 'lock table kabar_outbox'
+    execute "set local lock_timeout = '3s'; lock table kabar_outbox" # the shop's inserts queue behind this wait
     execute <<~SQL
       alter table kabar_outbox alter id drop identity if exists;
       create sequence if not exists kabar_outbox_id_seq start #{select_value(NEXT_ID)} owned by kabar_outbox.id;

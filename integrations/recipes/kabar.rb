@@ -30,12 +30,18 @@ class KabarDelivery
 
   private
 
-  # Mail splits "Dr. Lund, Ada <ada@example.com>" at the comma, and returns nil for the first part. Kabar reports it.
+  # Mail returns nil for some names without an address. With a row, Kabar reports them.
   def recipients_of(mail)
-    recipients = mail.smtp_envelope_to.map { |to| to || 'a name without an address' }
+    recipients = mail.smtp_envelope_to.reject { name_part?(_1, mail) }.map { _1 || 'a name without an address' }
     raise ArgumentError, 'The email has no recipient.' if recipients.empty?
 
     recipients.uniq { |to| address_in(to).downcase }
+  end
+
+  # Mail splits "Lund, Ada <ada@example.com>" at the comma. A failed row for "Lund" would invite a second email.
+  def name_part?(recipient, mail)
+    fields = %w[to cc bcc].flat_map { mail[_1]&.unparsed_value }
+    !recipient&.include?('@') && fields.grep(/(\A|,)[^@,]*#{Regexp.escape(recipient.to_s)}\s*,[^@]*</).any?
   end
 
   # Mail keeps a name that it cannot parse, as in "Ada [Sales] <ada@example.com>".

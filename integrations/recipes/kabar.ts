@@ -87,8 +87,9 @@ async function compose(mail: SendMailOptions): Promise<{ mime: Buffer; recipient
 /** Nodemailer ignores the options of a missing plugin, and would write a blank email. */
 const rejectUncompiled: PluginFunction = ({ data }, next) => {
   const [source] = Object.entries(data).find(([name, value]) => value && /template|markdown/i.test(name)) ?? [];
-  const blank = !(data.html || data.text || data.raw || data.amp || data.alternatives?.length);
-  next(source && blank ? new Error(`The email has "${source}", but no content. Add its plugin to settings in kabar.ts.`) : null);
+  const text = settings.plugins.compile.length > 0 && data.text; // without a plugin, it is at most the template's alternative
+  const compiled = data.html || text || data.raw || data.amp || data.alternatives?.length;
+  next(source && !compiled ? new Error(`The email has "${source}", but no plugin has compiled it. Add the plugin to settings in kabar.ts.`) : null);
 };
 
 /** Neither `false`, as from `condition && key`, nor "[object Object]" may become a key that all emails share. */

@@ -96,6 +96,7 @@ await test("drizzle-kit push leaves the table alone with the README's lines", as
 await test('throws for a template that no plugin has compiled', async () => {
   for (const source of ['template', 'text_template', 'templateName', 'markdown']) {
     await assert.rejects(payloads({ text: undefined, [source]: 'receipt' }), new RegExp(`"${source}".*settings`));
+    await assert.rejects(payloads({ text: 'See the HTML version.', [source]: 'receipt' }), /settings/);
     assert.match(await mime({ text: undefined, html: '<p>Rendered', [source]: 'receipt' }), /Rendered/);
   }
   assert.match(await mime({ text: undefined }), /^Subject: Hello/m);

@@ -64,11 +64,17 @@ class KabarTest < ShopTest
     ['ani@example.com@example.net', 'Ani'].each { |to| assert_equal to, payloads(to: to).first['to'] }
   end
 
-  def test_name_with_a_comma_gets_a_row_that_kabar_reports_and_its_address_gets_the_email
-    %i[to cc bcc].each do |field|
-      found = payloads(to: nil, field => 'Dr. Lund, Ada <ada@example.com>', 'X-Kabar-Key': '1')
+  def test_name_with_a_comma_is_no_recipient_of_its_own
+    %i[to cc bcc].product(['Dr. Lund, Ada', 'Lund, Ada', 'Lund, Jr., Ada']).each do |field, name|
+      found = payloads(to: nil, field => "#{name} <ada@example.com>", 'X-Kabar-Key': '1')
 
-      assert_equal(['a name without an address', 'ada@example.com'], found.map { |row| row['to'] })
+      assert_equal(['ada@example.com'], found.map { |row| row['to'] })
+    end
+  end
+
+  def test_name_beside_a_plain_address_gets_a_row_so_that_kabar_reports_it
+    ['Ani, budi@example.com', 'Dr. Lund, budi@example.com', ['Ani', 'Budi <budi@example.com>']].each do |to|
+      assert_equal([false, true], payloads(to: to).map { |row| row['to'].include?('@') })
     end
   end
 

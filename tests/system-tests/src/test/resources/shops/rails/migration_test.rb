@@ -55,6 +55,12 @@ class MigrationTest < ShopTest
     assert_equal 1, rows.size
   end
 
+  def test_gives_up_before_the_shop_notices_its_wait_for_the_table
+    CreateKabarOutbox.migrate(:up)
+
+    assert_equal '3s', db.select_value('show lock_timeout')
+  end
+
   private
 
   # Omits the other tests' tables.
