@@ -30,10 +30,10 @@ final class CheckCommand extends Command
     protected function execute(InputInterface $input, OutputInterface $output): int
     {
         $problem = $this->monitor->problem();
-        $output->writeln($problem ?? 'No email has waited in kabar_outbox for five minutes.', $output::OUTPUT_RAW);
         if (!$this->hasSalt) {
             $output->writeln(self::NO_SALT);
         }
+        $output->writeln($problem ?? 'No email has waited in kabar_outbox for five minutes.', $output::OUTPUT_RAW);
         return $problem || !$this->hasSalt ? self::FAILURE : self::SUCCESS;
     }
 }
