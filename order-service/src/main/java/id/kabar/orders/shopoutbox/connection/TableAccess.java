@@ -34,17 +34,23 @@ public record TableAccess(Statements shop) {
         .toList();
   }
 
-  /** PostgreSQL would log a rejected statement. MySQL has no such query that covers roles. */
   public boolean mayInsert() {
+    return missingInsertRights().isEmpty();
+  }
+
+  /** PostgreSQL would log a rejected statement. MySQL has no such query that covers roles. */
+  private List<String> missingInsertRights() {
+    if (shop.dialect() == Dialect.POSTGRESQL) {
+      return texts(TableAccessSql.MISSING_INSERT_RIGHTS);
+    }
     try {
-      return shop.dialect() == Dialect.POSTGRESQL
-          ? shop.sql(TableAccessSql.MAY_INSERT).query(Boolean.class).single()
-          : shop.sql(TableAccessSql.INSERT_NOTHING).update() == 0;
+      shop.sql(TableAccessSql.INSERT_NOTHING).update();
+      return List.of();
     } catch (DataAccessException failure) {
       if (Fault.of(failure).kind() != Fault.Kind.ACCESS_DENIED) {
         throw failure;
       }
-      return false;
+      return List.of("insert on kabar_outbox");
     }
   }
 
@@ -61,13 +67,14 @@ public record TableAccess(Statements shop) {
   private Optional<Finding> missingInsert() {
     String role =
         shop.dialect() == Dialect.POSTGRESQL ? TableAccessSql.ROLE : TableAccessSql.ACCOUNT;
-    return mayInsert()
-        ? Optional.empty()
-        : Optional.of(
-            Finding.warning(
-                "Kabar may not insert into kabar_outbox, so a restore loses support's corrections and erasures.",
-                "As an administrator of the shop's database, run: grant insert on kabar_outbox to "
-                    + texts(role).getFirst()));
+    return missingInsertRights().stream()
+        .map(right -> "grant " + right + " to " + texts(role).getFirst())
+        .reduce((first, second) -> first + "; " + second)
+        .map(
+            grants ->
+                Finding.warning(
+                    "Kabar may not insert into kabar_outbox, so a restore loses support's corrections and erasures.",
+                    "As an administrator of the shop's database, run: " + grants));
   }
 
   private Optional<Finding> missingIndex() {

@@ -19,7 +19,17 @@ final class TableAccessSql {
 
   static final String ROW_SECURITY_IS_ACTIVE = "select row_security_active('kabar_outbox')";
 
-  static final String MAY_INSERT = "select has_table_privilege('kabar_outbox', 'insert')";
+  /** Unlike an identity column, the default of a serial one needs a right on its sequence. */
+  static final String MISSING_INSERT_RIGHTS =
+      """
+      select 'insert on kabar_outbox'
+      where not has_table_privilege('kabar_outbox', 'insert')
+      union all
+      select 'usage on sequence ' || name
+      from pg_attribute, pg_get_serial_sequence('kabar_outbox', 'id') name
+      where attrelid = 'kabar_outbox'::regclass and attname = 'id' and atthasdef
+        and not has_sequence_privilege(name, 'usage, update')
+      """;
 
   static final String INSERT_NOTHING =
       "insert into kabar_outbox (id) select 0 from dual where false";

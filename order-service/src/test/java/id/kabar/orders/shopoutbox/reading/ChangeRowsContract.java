@@ -928,6 +928,11 @@ abstract class ChangeRowsContract {
   @Test
   void withoutTheRightToInsertNothingWaitsAndDoctorPrintsTheStatement() {
     administer("revoke insert on kabar_outbox from " + settings.username());
+
+    assertNothingWaitsAndDoctorPrintsTheGrant();
+  }
+
+  final void assertNothingWaitsAndDoctorPrintsTheGrant() {
     pay("A", "typo");
     keepHouse();
     backUp();
@@ -940,11 +945,12 @@ abstract class ChangeRowsContract {
     drain();
     api.post("/corrections", correction("A", "budi"));
 
-    administer(doctor.run().toString().replaceFirst("(?s).*(grant insert [^,]+).*", "$1"));
+    assertThat(doctor.run().toString()).contains("may not insert");
+    administer(doctor.run().toString().replaceFirst("(?s).*run: (grant [^,]+).*", "$1"));
     keepHouse();
     drain();
 
-    assertThat(doctor.run().toString()).doesNotContain("grant insert");
+    assertThat(doctor.run().toString()).doesNotContain("may not insert");
     assertThat(column("type")).containsExactly("payment", "kabar-correction");
     assertThat(view().get("keepsChanges").asBoolean()).as("the first is lost").isFalse();
   }

@@ -3,6 +3,7 @@ package id.kabar.orders.shopoutbox.reading;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.TestPostgres;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
@@ -21,6 +22,15 @@ class PostgresChangeRowsIT extends ChangeRowsContract {
         "grant connect on database %s to %2$s; grant usage on schema public to %2$s"
             .formatted(SHOP.texts("select current_database()").getFirst(), role));
     connect(properties, SHOP.as(role));
+  }
+
+  /** Rails creates such an id from its schema.rb. */
+  @Test
+  void serialIdAlsoNeedsTheRightToUseItsSequence() {
+    administer(
+        "alter table kabar_outbox drop id; alter table kabar_outbox add id bigserial primary key");
+
+    assertNothingWaitsAndDoctorPrintsTheGrant();
   }
 
   @Override
