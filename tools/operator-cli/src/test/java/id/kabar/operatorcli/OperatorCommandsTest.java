@@ -172,7 +172,7 @@ class OperatorCommandsTest {
           """
           {"dryRun":false,"matched":2,"arrived":2,"notLookedAt":0} | Recorded as arrived: 2 of 2 matching open dead letters.
           {"dryRun":true,"matched":2,"arrived":2,"notLookedAt":0}  | Would be recorded as arrived: 2 of 2
-          {"dryRun":false,"matched":7,"arrived":2,"notLookedAt":4} | Skipped, because their cause is not OUTCOME_UNKNOWN: 1.
+          {"dryRun":false,"matched":7,"arrived":2,"notLookedAt":4} | Skipped, because their cause is not OUTCOME_UNKNOWN or another request changed them: 1.
           {"dryRun":false,"matched":7,"arrived":2,"notLookedAt":4} | Beyond the limit: 4.
           """)
   void arrivalsAreReportedInSentences(String response, String sentence) throws IOException {
@@ -352,7 +352,7 @@ class OperatorCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "REPLAYED, Dead letter 7 is queued for sending.",
+    "REPLAYED, Dead letter 7 was queued for sending.",
     "OPEN, Dead letter 7 is still open: no JSON"
   })
   void forcedReplayShowsTheStateOfTheDeadLetter(String state, String expected) throws IOException {

@@ -355,7 +355,7 @@ public final class DeadLetters implements Callable<Integer> {
                 "%s",
                 text(deadLetter, "state").equals("OPEN")
                     ? sentence(deadLetter, "Dead letter {id} is still open: {detail}")
-                    : sentence(deadLetter, "Dead letter {id} is queued for sending.")));
+                    : sentence(deadLetter, "Dead letter {id} was queued for sending.")));
   }
 
   private static JsonNode awaitEnd(ServiceClient service, String id) {
@@ -421,8 +421,8 @@ public final class DeadLetters implements Callable<Integer> {
     if (matched > arrived + left) {
       Terminal.info(
           byId
-              ? "Skipped, because their outcome is known: %s."
-              : "Skipped, because their cause is not OUTCOME_UNKNOWN: %s. Pass the ids of those that arrived.",
+              ? "Skipped, because their outcome is known or another request changed them: %s."
+              : "Skipped, because their cause is not OUTCOME_UNKNOWN or another request changed them: %s. Pass the ids of those that arrived.",
           matched - arrived - left);
     }
     if (left > 0) {

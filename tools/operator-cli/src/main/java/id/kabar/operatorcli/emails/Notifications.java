@@ -75,7 +75,8 @@ public final class Notifications {
   }
 
   @Command(
-      description = "Discard one waiting email, or those of a kind, so that they are never sent.")
+      description =
+          "Discard one waiting email, or those of a kind; Kabar stops trying to send them.")
   void discard(
       @Mixin OperatorCall call,
       @Parameters(

@@ -105,9 +105,18 @@ final class WaitingSelection extends OperatorCall.Request {
       Terminal.info("To exclude later emails, use --until %s", afterNewest(result));
     } else {
       Terminal.info("Discarded %s of %s.", count(result, "discarded"), matched);
-      if (count(result, "discarded") < matched) {
+      long inFlight = count(result, "inFlight");
+      if (inFlight > 0) {
         Terminal.caution(
-            "The others were being sent. Run 'notifications pause', and repeat this command.");
+            "Being sent: %s. Run 'notifications pause', and repeat this command.", inFlight);
+      }
+      long remaining = count(result, "remaining");
+      if (remaining > 0) {
+        Terminal.caution("Not examined: %s. Repeat this command.", remaining);
+      }
+      long gone = matched - count(result, "discarded") - inFlight - remaining;
+      if (gone > 0) {
+        Terminal.caution("No longer waiting: %s. They may have been sent.", gone);
       }
     }
     if (to != null && count(result, "withoutAddress") > 0) {

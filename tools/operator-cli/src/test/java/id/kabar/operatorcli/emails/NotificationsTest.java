@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -123,6 +125,20 @@ class NotificationsTest {
           .containsExactly(100_000, 99_999, 1, 0);
       assertThat(waiting).containsExactly(inFlight);
       assertThat(read).hasValueLessThan(15 * 100_000);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 'Being sent: 2.', No longer", "0, 'No longer waiting: 2.', Being sent"})
+  void discardSaysWhyItSkippedEmails(int inFlight, String said, String omitted) throws IOException {
+    String result =
+        """
+        {"matched": 3, "discarded": 1, "inFlight": %s, "remaining": 0, "pendingDeadLetters": 0}
+        """;
+    try (var service = new FakeDeployment(result.formatted(inFlight))) {
+      var run = service.kabar("notifications", "discard", "--kind=a", "--reason=loop");
+
+      assertThat(run.output() + run.errors()).contains(said).doesNotContain(omitted);
     }
   }
 
