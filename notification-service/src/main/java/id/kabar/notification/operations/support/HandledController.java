@@ -82,7 +82,7 @@ class HandledController {
             Problems.of(
                 HttpStatus.NOT_FOUND,
                 "no-such-report",
-                "This entry was not found. A colleague may have handled it, so reload the page.");
+                "This entry does not exist, or is no longer open.");
         case 409 ->
             Problems.of(
                 HttpStatus.CONFLICT,

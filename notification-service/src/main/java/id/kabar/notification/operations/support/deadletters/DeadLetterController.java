@@ -159,7 +159,10 @@ class DeadLetterController {
             : null;
     Optional<Refusal> refusal = replays.replay(deadLetter, operator.getName(), reason);
     if (refusal.isPresent()) {
-      throw refused(refusal.get());
+      // The request that held its lock may have closed it instead of replaying it.
+      boolean closed =
+          refusal.get() == Refusal.BEING_REPLAYED && existing(id).refusal() == Refusal.NOT_OPEN;
+      throw refused(closed ? Refusal.NOT_OPEN : refusal.get());
     }
     return existing(id);
   }

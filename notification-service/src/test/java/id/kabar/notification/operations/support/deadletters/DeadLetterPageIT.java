@@ -435,12 +435,15 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     awaitFocusIn("#job-" + job);
   }
 
-  @Test
-  void replayOfABounceIsRefusedIfAColleagueDiscardsItFirst() throws Exception {
-    UUID event = UUID.randomUUID();
-    paidOrder(event);
-    awaitSent(event);
-    report("g" + event, "bounced", messageOf(event));
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void replayIsRefusedIfAColleagueDiscardsItFirst(boolean bounced) throws Exception {
+    UUID event = bounced ? UUID.randomUUID() : rejected();
+    if (bounced) {
+      paidOrder(event);
+      awaitSent(event);
+      report("g" + event, "bounced", messageOf(event));
+    }
     String replay = "/dead-letters/" + idOf(event) + "/replay";
     String waiting = "select exists (select from pg_locks where not granted)";
 
