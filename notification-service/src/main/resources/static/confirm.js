@@ -19,8 +19,8 @@ import { refresh } from './live.js';
  * @property {boolean} [none] there is nothing to confirm
  */
 
-/** Ends a dialog whose action someone else's has preceded. The page then shows the message, and the current state. */
-export class Overtaken extends Error {}
+/** Ends a dialog with a notice that stays, because the result is not simply what the user has confirmed. */
+export class Warning extends Error {}
 
 document.body.insertAdjacentHTML('beforeend', `<dialog id="act" aria-labelledby="act-title" aria-describedby="act-text">
   <form id="act-form">
@@ -107,7 +107,7 @@ form.addEventListener('submit', async event => {
     action.done?.(result);
     await refresh();
   } catch (problem) {
-    if (problem instanceof Overtaken) {
+    if (problem instanceof Warning) {
       if (isShown()) dialog.close();
       showProblem(problem);
       return refresh();

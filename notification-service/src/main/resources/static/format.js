@@ -30,6 +30,15 @@ export const causeName = cause => CAUSES[cause] ?? capitalized(inWords(cause));
  */
 export const plural = (count, thing) => `${count.toLocaleString()} ${thing}${count === 1 ? '' : 's'}`;
 
+export const NOTHING_CHANGED = 'This request changed nothing.';
+
+/**
+ * A step of the user's account may be an earlier request whose response was lost, or that of a colleague who shares the account.
+ * @param {string} text ends with the name of the step's author
+ * @param {boolean} isOwn
+ */
+export const markOwn = (text, isOwn) => isOwn ? `${text} (your account)` : text;
+
 /** Rounds down, as the server’s sentences do. @param {number} millis */
 export function duration(millis) {
   if (millis < 60000) return `${Math.floor(millis / 1000)} s`;

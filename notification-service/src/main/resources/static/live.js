@@ -27,16 +27,22 @@ export async function read(path, background = false) {
   });
 }
 
-/** Loads the page's data, and shows a notice for as long as that fails. The error of an action takes precedence. */
+/** @param {string} next follows the error of an action, which stays; an empty one removes the previous warning */
+function showWarning(next) {
+  const notice = byId('notice');
+  const error = notice.matches('.bad') ? notice.textContent.replace(warning, '').trim() : '';
+  if (next || notice.matches('.bad')) notify(`${error} ${next}`.trim(), true);
+  warning = next;
+}
+
+/** Loads the page's data, and shows a notice for as long as that fails. */
 async function update(background = false) {
   try {
     await loadRole();
     await load(path => read(path, background), background);
-    if (byId('notice').textContent === warning) notify('');
+    showWarning('');
   } catch (problem) {
-    if (byId('notice').matches('.bad') && byId('notice').textContent !== warning) return;
-    warning = `This page may be out of date: ${messageOf(problem)}`;
-    notify(warning, true);
+    showWarning(`This page may be out of date: ${messageOf(problem)}`);
   }
 }
 

@@ -1,16 +1,14 @@
 // The dialog for one dead letter.
-import { Overtaken, confirmAction } from '../confirm.js';
-import { announce, byId, definitions, element, link, notify, showProblem } from '../dom.js';
-import { causeName, formatTime, inWords, logClues, plural, time } from '../format.js';
-import { request } from '../session.js';
+import { Warning, confirmAction } from '../confirm.js';
+import { announce, byId, definitions, element, link, showProblem } from '../dom.js';
+import { causeName, formatTime, logClues, plural, time } from '../format.js';
+import { accountName, request } from '../session.js';
 import { emailTitle } from '../support/words.js';
+import { actionInWords, otherSteps } from './steps.js';
 
 export const STATES = { OPEN: 'Open', REPLAYED: 'Replaying', RESOLVED: 'Resolved', DISCARDED: 'Discarded' };
 
-const ACTIONS = {
-  SHOW: 'viewed the customer data', REPLAY: 'replayed it', REPLAY_FILTER: 'replayed it', REDRIVE: 'replayed it automatically',
-  DISCARD: 'discarded it', DISCARD_FILTER: 'discarded it', CANCEL: 'cancelled a replay', ARRIVED: 'confirmed that it arrived',
-};
+export const EFFECT_OF_DISCARD = 'This sends nothing, and ends automatic retries. A rejected or bounced email is recorded as handled, and support can usually still send it again.';
 
 /** The server records it for Handled without a reason. */
 const DEFAULT_REASON = 'handled';
@@ -34,7 +32,10 @@ export function retryOf(letter) {
 }
 
 async function loadDetails(id, full) {
-  shown = await request('GET', `/dead-letters/${id}?full=${full}`);
+  const view = location.hash;
+  const details = await request('GET', `/dead-letters/${id}?full=${full}`);
+  if (location.hash !== view) return; // the URL may name another dead letter by now
+  shown = details;
   showDetails(shown, full);
   if (!byId('letter').open) byId('letter').showModal();
 }
@@ -58,12 +59,11 @@ function summaryOf(letter) {
 }
 
 function historyOf({ letter, attempts, history }) {
-  const actions = letter.handled ? { ...ACTIONS, DISCARD: 'marked it as handled', DISCARD_FILTER: 'marked it as handled' } : ACTIONS;
   const entries = [
     ...attempts.map(({ at, number, detail, outcomeUnknown }) => ({
       at, tone: 'bad', text: `Attempt ${number}: ${detail}` + (outcomeUnknown ? '. The provider may have accepted the email.' : '') })),
     ...history.map(({ at, operator, action, job, reason }) => ({
-      at, tone: 'act', text: `${operator} ${actions[action] ?? inWords(action)}` + (job ? ` (replay ${job})` : '') + (reason && reason !== DEFAULT_REASON ? `: ${reason}` : '') }))];
+      at, tone: 'act', text: `${operator} ${actionInWords(letter, action)}` + (job ? ` (replay ${job})` : '') + (reason && reason !== DEFAULT_REASON ? `: ${reason}` : '') }))];
   entries.sort((a, b) => new Date(a.at) - new Date(b.at));
   return element('ol', 'history', ...entries.map(entry => element('li', entry.tone, time(entry.at), entry.text)));
 }
@@ -104,32 +104,26 @@ byId('letter-full').addEventListener('click', () => loadDetails(shown.letter.id,
 /** Closes the details, unless the user has opened those of another dead letter during the request. */
 const closeDetails = id => shown.letter.id === id && byId('letter').close();
 
-function showResult({ id, state, detail }, success) {
-  closeDetails(id);
-  if (state === 'OPEN') notify(`Dead letter ${id} is still open: ${detail}`, true);
-  else announce(`Dead letter ${id} ${success}.`);
-}
-
-/** Fails if the history has more new changes than the user's `own`, which is the latest. */
-async function requireNoColleague(before, own) {
-  const { letter, history } = await request('GET', `/dead-letters/${before.letter.id}`).catch(() => before); // the next update reports an outage
-  const isNew = ({ at, action }) => !['SHOW', 'REDRIVE'].includes(action) && !before.history.some(known => known.at === at);
-  const changes = history.filter(isNew);
-  if (changes.length <= own) return;
-  closeDetails(letter.id);
-  const names = new Set(changes.slice(0, changes.length - own).map(change => change.operator));
-  throw new Overtaken(`A colleague (${[...names].join(', ')}) was faster with dead letter ${letter.id}. `
-      + `Your request ${own ? 'was carried out afterwards' : 'changed nothing'}. Its state is now “${stateOf(letter)}”.`);
-}
-
-/** @param before the details that the user has decided on */
+/**
+ * Returns what the request has changed in words, or fails with those words and the other steps.
+ * @param before the details that the user has decided on
+ */
 async function change(before, action, body) {
-  const letter = await request('POST', `/dead-letters/${before.letter.id}/${action}`, body).catch(async problem => {
-    if (problem.status === 409) await requireNoColleague(before, 0);
-    throw problem;
+  const { id } = before.letter;
+  const reread = () => request('GET', `/dead-letters/${id}`).catch(() => before); // the next update reports an outage
+  const { state, detail } = await request('POST', `/dead-letters/${id}/${action}`, body).catch(async problem => {
+    const others = problem.status === 409 && otherSteps(before, await reread(), accountName());
+    if (!others) throw problem;
+    closeDetails(id);
+    throw new Warning(`This request changed nothing for dead letter ${id}. ${others}`);
   });
-  await requireNoColleague(before, 1);
-  return letter;
+  const after = await reread();
+  closeDetails(id);
+  const success = action === 'replay' ? 'was queued for sending' : after.letter.handled ? 'was marked as handled' : 'was discarded';
+  const result = state === 'OPEN' ? `Dead letter ${id} is still open: ${detail}` : `Dead letter ${id} ${success}.`;
+  const others = otherSteps(before, after, accountName(), action.toUpperCase());
+  if (others || state === 'OPEN') throw new Warning(`${result} ${others}`.trim());
+  return result;
 }
 
 byId('letter-replay').addEventListener('click', () => {
@@ -139,7 +133,7 @@ byId('letter-replay').addEventListener('click', () => {
     title: `Replay dead letter ${id}?`, text: obstacle ? obstacle.explanation : 'The email is queued for sending again.',
     reason: obstacle ? 'required' : null, label: obstacle ? 'Force replay' : 'Replay', danger: Boolean(obstacle),
     run: ({ reason }) => change(before, 'replay', obstacle ? { force: true, reason } : {}),
-    done: letter => showResult(letter, 'is queued for sending'),
+    done: announce,
   });
 });
 
@@ -147,8 +141,8 @@ byId('letter-discard').addEventListener('click', () => {
   const before = shown;
   const { id } = before.letter;
   confirmAction({
-    title: `Discard dead letter ${id}?`, text: 'The email will not be sent.', reason: 'required', label: 'Discard', danger: true,
+    title: `Discard dead letter ${id}?`, text: EFFECT_OF_DISCARD, reason: 'required', label: 'Discard', danger: true,
     run: ({ reason }) => change(before, 'discard', { reason }),
-    done: letter => showResult(letter, 'was discarded'),
+    done: announce,
   });
 });

@@ -1,11 +1,12 @@
 // The dead-letter list, its replays and bulk actions.
-import { confirmAction } from '../confirm.js';
-import { announce, button, byId, element, messageOf, setChildren, setContent, showProblem } from '../dom.js';
-import { causeName, logClues, plural, time } from '../format.js';
+import { Warning, confirmAction } from '../confirm.js';
+import { announce, button, byId, element, messageOf, notify, setChildren, setContent, showProblem } from '../dom.js';
+import { NOTHING_CHANGED, causeName, logClues, markOwn, plural, time } from '../format.js';
 import { keepUpdated, refresh } from '../live.js';
-import { request } from '../session.js';
-import { isUnknown, openDetails, orderLink, retryOf, stateOf, titleOf } from './details.js';
+import { accountName, request } from '../session.js';
+import { EFFECT_OF_DISCARD, isUnknown, openDetails, orderLink, retryOf, stateOf, titleOf } from './details.js';
 import { filterInWords, filterKey, readFilter, selectsOpen, typedOrder } from './filter.js';
+import { otherStepsOfMany } from './steps.js';
 
 const PAGE = 50;
 
@@ -31,7 +32,8 @@ const jobInWords = job => `Replay ${job.id} by ${job.request.by} is ${job.summar
 async function explainConflict(id, problem) {
   if (problem.status !== 409) throw problem;
   const job = await request('GET', `/dead-letters/jobs/${id}`);
-  throw new Error(`${job.endedBy ? `A colleague (${job.endedBy}) was faster.` : 'It is too late to cancel.'} ${jobInWords(job)}`);
+  const others = job.endedBy ? ` Other steps: ${markOwn(job.endedBy, job.endedBy === accountName())} cancelled it.` : '';
+  throw new Error(`${NOTHING_CHANGED} Replay ${id} had already ended.${others}`);
 }
 
 const cancelJob = id => request('POST', `/dead-letters/jobs/${id}/cancel`).catch(problem => explainConflict(id, problem))
@@ -138,11 +140,19 @@ async function load(get) {
 
 // Bulk actions: each applies only to what its dry run has counted
 
-/** Shows the result of an action that has applied to `done` of the dead letters that the user has confirmed. */
-function showBulkResult(result, done, confirmed) {
-  if (done >= confirmed) return announce(result);
-  const faster = done ? `with ${(confirmed - done).toLocaleString()} of the ${plural(confirmed, 'dead letter')}. ${result}` : 'with all of them, so your request changed nothing.';
-  showProblem(`A colleague or Kabar itself was faster ${faster} The list shows the current state.`);
+/** Each needs a request. */
+const MAX_EXPLAINED = 10;
+
+/**
+ * Returns the result of an action that has applied to `done` of the `confirmed` dead letters, or fails with it if it has skipped some.
+ * @param selection their `ids`, and the time `until` which they were counted
+ */
+async function bulkResult(result, done, confirmed, { ids, until }) {
+  if (done >= confirmed) return result;
+  const details = await Promise.allSettled(ids.slice(0, MAX_EXPLAINED).map(id => request('GET', `/dead-letters/${id}`))); // the next update reports an outage
+  const others = otherStepsOfMany(details.flatMap(each => each.value ?? []), until, accountName(), done > 0);
+  const own = done ? `${result} This request skipped ${(confirmed - done).toLocaleString()} of the ${plural(confirmed, 'dead letter')}.` : NOTHING_CHANGED;
+  throw new Warning(`${own} ${others || 'Each dead letter’s history shows its steps.'}`);
 }
 
 /** `confirmationOf` gets the dry run's report, the filter in words, and a function that sends the real request. */
@@ -159,16 +169,18 @@ byId('replay-all').addEventListener('click', () => confirmBulk('/dead-letters/re
   text: `${dry.replayed.toLocaleString()} of ${plural(dry.matched, 'open dead letter')} ${filter} will be replayed`
       + (dry.notLookedAt ? `, ${dry.notLookedAt.toLocaleString()} exceed the limit of one request.` : '.'),
   refusals: dry.refusals, reason: 'optional', rate: true, label: 'Replay', none: dry.replayed === 0,
-  run: ({ reason, perSecond }) => send({ perSecond, reason, limit: dry.matched - dry.notLookedAt }),
-  done: ({ job }) => showBulkResult(job && jobInWords(job), job ? job.letters - job.refused : 0, dry.replayed),
+  run: ({ reason, perSecond }) => send({ perSecond, reason, limit: dry.matched - dry.notLookedAt })
+      .then(({ job }) => bulkResult(job && `Replay ${job.id} was started.`, job ? job.letters - job.refused : 0, dry.replayed, dry.counted)),
+  done: announce,
 })).catch(showProblem));
 
 byId('discard-all').addEventListener('click', () => confirmBulk('/dead-letters/discard', (dry, filter, send) => ({
   title: 'Discard these dead letters?',
-  text: `${plural(dry.discarded, 'open dead letter')} ${filter} will be discarded. Their emails will not be sent.`,
+  text: `${plural(dry.discarded, 'open dead letter')} ${filter} will be discarded. ${EFFECT_OF_DISCARD}`,
   reason: 'required', label: 'Discard', danger: true, none: dry.discarded === 0,
-  run: ({ reason }) => send({ reason, limit: dry.discarded }),
-  done: ({ discarded }) => showBulkResult(`${plural(discarded, 'dead letter')} discarded.`, discarded, dry.discarded),
+  run: ({ reason }) => send({ reason, limit: dry.discarded })
+      .then(({ discarded }) => bulkResult(`${plural(discarded, 'dead letter')} discarded.`, discarded, dry.discarded, dry.counted)),
+  done: announce,
 })).catch(showProblem));
 
 byId('arrived').addEventListener('click', () => {
@@ -176,10 +188,18 @@ byId('arrived').addEventListener('click', () => {
   confirmAction({
     title: `It arrived: ${plural(ids.length, 'selected email')}`, reason: 'optional', label: 'It arrived', none: ids.length === 0,
     text: ids.length > 0 ? 'Confirm that the recipient or the provider has each one. Nothing is sent.' : 'First select the emails that are in the provider’s log.',
-    run: ({ reason }) => request('POST', '/dead-letters/arrived', { ids, reason }),
-    done: ({ arrived }) => showBulkResult(`${arrived} of ${plural(ids.length, 'email')} recorded as arrived.`, arrived, ids.length),
+    run: ({ reason }) => request('POST', '/dead-letters/arrived', { ids, reason })
+        .then(({ arrived }) => bulkResult(`${arrived} of ${plural(ids.length, 'email')} recorded as arrived.`, arrived, ids.length, { ids })),
+    done: announce,
   });
 });
 
+function openLinked() {
+  if (!/^#\d+$/.test(location.hash)) return;
+  notify('');
+  openDetails(location.hash.slice(1));
+}
+
 keepUpdated(load);
-if (/^#\d+$/.test(location.hash)) openDetails(location.hash.slice(1));
+openLinked();
+addEventListener('popstate', openLinked);

@@ -1,11 +1,12 @@
 // What staff can do with an order or an email. Each change is confirmed, and the server audits every action.
-import { Overtaken, confirmAction } from '../confirm.js';
+import { Warning, confirmAction } from '../confirm.js';
 import { announce, byId, notify, showProblem, typedById } from '../dom.js';
-import { plural } from '../format.js';
+import { NOTHING_CHANGED } from '../format.js';
 import { RequestFailed, request } from '../session.js';
 import { explainRejection, resultOf } from './colleagues.js';
+import { closingNotice, correctionNotice, resendNotice } from './notices.js';
 import { showPreview } from './preview.js';
-import { corrections, emailName } from './words.js';
+import { emailName } from './words.js';
 
 /** @import { Email, Order } from './types.js' */
 /** @typedef {(order: Order, email: Email) => void} EmailAction what a button of an email does */
@@ -60,7 +61,7 @@ async function postWithAddress(path, body) {
  */
 function effectOfSendingAgain(order, email) {
   if (email.mayHaveArrived) return 'This email may have arrived. Check with the recipient or the provider first.';
-  if (email.beforeCorrection || email.duringCorrection) return `The address was corrected ${email.beforeCorrection ? 'after this email' : 'after Kabar had begun to send this email'}. Kabar sends it to ${order.customer}, even if it has already reached the customer.`;
+  if (email.beforeCorrection || email.duringCorrection) return `The address was corrected ${email.beforeCorrection ? 'after this email' : 'after Kabar had begun to send this email'}. Kabar sends it to the customer’s address, currently ${order.customer}, even if it has already reached the customer.`;
   if (['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation)) return 'This email was already sent. The recipient gets it once more.';
   return `Kabar sends this email again${email.private ? ', to the same address' : ''}.`;
 }
@@ -75,27 +76,15 @@ export function sendAgain(order, email, address = 'optional', action = 'Send aga
   const { mayHaveArrived } = email;
   const toCustomer = address === 'customer' || undefined;
   const text = effectOfSendingAgain(order, email);
-  /** @type {(after: Order, to?: string) => string} */
-  const recipientIn = (after, to) => {
-    const resend = after.emails.find(each => each.id === key);
-    const overtaken = corrections(after) > corrections(order) && !(resend ?? email).redirected && !email.otherRecipient && !email.copyOf;
-    if (overtaken) return `${after.customer}, because the address has just been corrected`;
-    return to ?? resend?.resentTo ?? (email.resentTo || email.otherRecipient || order.customer || 'its recipient');
-  };
   confirmAction({
     title: `${action}: ${emailName(order, email)}`, label: 'Send again', to: email.private || address === 'customer' ? null : address, reason: 'optional', danger: mayHaveArrived,
-    text: { optional: text, required: `${text} The address applies to this email only.`, customer: `Kabar sends this email to ${order.customer}, even if the customer already has it.` }[address],
+    text: { optional: text, required: `${text} The address applies to this email only.`, customer: `Kabar sends this email to the customer’s address, currently ${order.customer}, even if the customer already has it.` }[address],
     warning: mayHaveArrived ? 'I accept that the recipient may get it twice' : undefined,
     run: ({ reason, to }) => resultOf(order, email,
         postWithAddress(`${pathOf(order, email)}/send-again`, { key, reason, to, toCustomer, acceptDuplicate: mayHaveArrived }),
-        after => `The email will be sent again to ${recipientIn(after, to)}.`),
+        change => resendNotice(change, email, { key, to })),
     done: announce,
   });
-}
-
-/** @param {Order} corrected */
-function resendsInWords({ resent }) {
-  return resent ? ` ${plural(resent, 'email')} will be sent again.` : ' No email was sent again to this address.';
 }
 
 /**
@@ -109,16 +98,8 @@ export function correctAddress(order, email) {
     title: 'Correct the customer’s address', label: order.dataExpiredAt ? 'Correct' : 'Correct and send', to: 'required', reason: 'optional',
     text: order.dataExpiredAt ? 'Later emails of this order go to this address. Earlier emails are not sent again, because their data has expired.'
         : 'The emails of this order that bounced, were rejected or were withheld at the old address are sent again to the new one, unless a copy may have arrived. All later emails go there too.',
-    run: ({ reason, to }) => resultOf(order, undefined, postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true }), after => {
-      if (after.addressReplaced) {
-        return `The address was corrected to ${to}, but has been replaced since. The order now has ${after.customer}, so check which address is right.`;
-      }
-      if (corrections(after) === corrections(order) && (after.resent === 0 || after.emails.length === order.emails.length)) {
-        if (order.steps.some(step => step.step === 'REPORT_REJECTED')) return 'The address is confirmed. The shop or an operator must now repeat the rejected request.';
-        throw new Error('The order already has this address, so nothing was sent. Check it with the customer. If it is right, ask an operator to send the email again.');
-      }
-      return `The address was corrected to ${to}.${resendsInWords(after)} Waiting and later emails go to the new address.`;
-    }),
+    run: ({ reason, to }) => resultOf(order, undefined, postWithAddress(`/orders/${order.orderId}/corrections`, { to, reason, sendFailed: true }),
+        change => correctionNotice(change, to)),
     done: announce,
   });
 }
@@ -129,8 +110,7 @@ export function confirmArrived(order, email) {
     title: `It arrived: ${emailName(order, email)}`, label: 'It arrived', reason: 'optional',
     text: 'Confirm that the recipient or the provider has the email. Nothing is sent.',
     run: ({ reason }) => resultOf(order, email, request('POST', `${pathOf(order, email)}/arrived`, { reason }),
-        after => after.emails.find(each => each.id === email.id)?.situation === 'ARRIVED'
-            ? 'The email is recorded as arrived.' : 'The email is already recorded as sent, so nothing was changed.'),
+        change => closingNotice(change, email, 'ARRIVED', 'The email was recorded as arrived.')),
     done: announce,
   });
 }
@@ -141,7 +121,8 @@ export function markHandled(order, email) {
     title: `Handled: ${emailName(order, email)}`, label: 'Mark as handled', reason: 'optional', danger: true,
     text: `This email did not arrive. Mark it as handled if the recipient has got a new one, or needs none.
         This is final: no later correction of the address sends it.`,
-    run: ({ reason }) => resultOf(order, email, request('POST', `${pathOf(order, email)}/handled`, { reason }), () => 'The email is marked as handled.'),
+    run: ({ reason }) => resultOf(order, email, request('POST', `${pathOf(order, email)}/handled`, { reason }),
+        change => closingNotice(change, email, 'OPERATED', 'The email was marked as handled.')),
     done: announce,
   });
 }
@@ -157,7 +138,7 @@ export function markReportHandled(id, name, handled) {
     text: 'This deletes the email permanently, and it is never sent. Do so if the shop has sent a new one to the right address, or if none is needed.',
     run: () => request('POST', `/rejected-reports/${id}/handled`, {}).catch(problem => {
       if (!(problem instanceof RequestFailed && problem.type?.endsWith('no-such-report'))) throw problem;
-      throw new Overtaken('A colleague or the shop was faster: this entry is no longer open. Your request changed nothing.');
+      throw new Warning(`${NOTHING_CHANGED} The entry is no longer open.`);
     }),
     done: () => {
       announce('The email was deleted.');
@@ -169,7 +150,8 @@ export function markReportHandled(id, name, handled) {
 /** @type {EmailAction} */
 export function discard(order, email) {
   confirmAction({
-    title: `Discard: ${emailName(order, email)}`, text: 'The email will not be sent.', label: 'Discard', danger: true, reason: 'required',
+    title: `Discard: ${emailName(order, email)}`, label: 'Discard', danger: true, reason: 'required',
+    text: `Kabar stops trying to send this email.${email.mayHaveArrived ? ' It may already have arrived.' : ''}`,
     run: ({ reason }) => request('POST', `/waiting-emails/${email.id}/discard`, { reason }).catch(problem => explainRejection(order, email, problem)),
     done: () => announce('The email was discarded.'),
   });

@@ -21,7 +21,7 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
 
   @RegisterExtension static final Browser browser = new Browser();
 
-  private static final String FASTER = "A colleague was faster";
+  private static final String UNCHANGED = "This request changed nothing. Other steps: ";
 
   private final UUID event = UUID.randomUUID();
   private final UUID order = ORDERS.paid();
@@ -54,8 +54,8 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
     colleague(faster);
     browser.run("release()");
 
-    browser.shows("#notice", FASTER);
-    assertThat(browser.text("#notice")).contains(step, "Your request changed nothing.");
+    browser.shows("#notice", step);
+    assertThat(browser.text("#notice")).startsWith(UNCHANGED);
     assertThat(browser.isVisible("#act")).isFalse();
     browser.shows("#emails", step);
     assertThat(browser.text("#emails .badge")).containsIgnoringCase(badge);
@@ -72,8 +72,8 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
     colleague(faster);
     browser.run("release()");
 
-    browser.shows("#notice", FASTER);
-    assertThat(browser.text("#notice")).contains("by operator", "will be sent again");
+    browser.shows("#notice.bad", "by operator");
+    assertThat(browser.text("#notice")).startsWith("Kabar queued the email");
     browser.shows("#emails > :nth-child(2) .summary", "accepted");
   }
 
@@ -93,11 +93,11 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
             Map.of("to", "siti@neu.example", "sendFailed", true));
     browser.run("release()");
 
-    browser.shows("#notice", FASTER);
-    assertThat(browser.text("#notice")).contains("Address corrected by operator");
+    browser.shows("#notice.bad", "Address corrected by operator");
     browser.shows("#emails > :nth-child(2) .summary", "accepted");
   }
 
+  /** The colleague acts after order-service has stored the correction, and before its resend. */
   @Test
   void correctionThatSendsNothingNamesTheColleagueWhoHandledTheEmail() {
     given("bounced");
@@ -107,13 +107,17 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
     holdChanges();
     browser.click("#act-do");
 
-    colleague("handled");
     ORDERS.showsCorrection(order, "siti@neu.example", "agent");
+    colleague("handled");
     browser.run("release()");
 
     browser.shows("#notice", "The address was corrected");
     assertThat(browser.text("#notice"))
-        .contains(FASTER, "Marked as handled by operator", "No email was sent again");
+        .contains(
+            "No email was sent again",
+            "Receipt has still not reached the customer",
+            "Marked as handled by operator");
+    assertThat(browser.isVisible("#notice.bad")).isTrue();
   }
 
   @ParameterizedTest
@@ -127,7 +131,8 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
     browser.find("#act-to").sendKeys("siti@neu.example\n");
 
     browser.shows("#notice", "The address was corrected");
-    assertThat(browser.text("#notice")).doesNotContain("faster");
+    assertThat(browser.text("#notice")).doesNotContain("Other steps");
+    assertThat(browser.isVisible("#notice.bad")).isFalse();
     browser.shows("#emails > :nth-child(2) .summary", "accepted");
   }
 
@@ -141,8 +146,8 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
     colleague(action);
     browser.run("release()");
 
-    browser.shows("#notice", "Another request of your account was faster");
-    assertThat(browser.text("#notice")).contains("Your request changed nothing.");
+    browser.shows("#notice", "by operator (your account)");
+    assertThat(browser.text("#notice")).startsWith(UNCHANGED);
   }
 
   @Test
@@ -154,7 +159,7 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
     try (var _ = ORDERS.answersPostsTo("/rejected-reports/8/handled", 404)) {
       browser.click("#act-do");
 
-      browser.shows("#notice", "A colleague or the shop was faster");
+      browser.shows("#notice", "This request changed nothing. The entry is no longer open.");
       assertThat(browser.isVisible("#act")).isFalse();
     }
   }

@@ -155,30 +155,33 @@ class OrderPageIT extends ServiceWithWebhooks {
 
   /** The two addresses have the same masked form. */
   @Test
-  void secondOfTwoAgentsReadsThatNothingWentToTheirAddress() {
+  void secondOfTwoAgentsReadsThatTheEmailWentToTheFirstOnesAddress() {
     UUID order = orderWithBouncedReceipt();
-    try (Browser colleague = Browser.start()) {
-      colleague.open("http://localhost:" + port + "/#/orders/" + order, "sari", "look");
-      open("#/orders/" + order, "agent");
-      colleague.click("#emails .correct-address");
-      browser.click("#emails .correct-address");
+    open("#/orders/" + order, "agent");
+    browser.click("#emails .correct-address");
+    ORDERS.showsCorrection(order, "siti@neu.example", "operator");
+    operator()
+        .post(
+            "/orders/" + order + "/corrections",
+            Map.of("to", "siti@neu.example", "sendFailed", true));
+    awaitSent(one(UUID.class, "select event_id from resend"));
+    ORDERS.showsCorrection(order, "sity@neu.example", "agent");
 
-      assertThat(correct(colleague, order, "siti@neu.example")).contains("1 email will be sent");
-      colleague.shows("#emails > :nth-child(2) .summary", "accepted");
+    browser.find("#act-to").sendKeys("sity@neu.example", Keys.ENTER);
 
-      assertThat(correct(browser, order, "sity@neu.example"))
-          .contains("No email was sent again to this address");
-      assertThat(one(Integer.class, "select count(*) from resend")).isOne();
-      assertThat(colleague.errors()).isEmpty();
-    }
+    browser.shows("#notice.bad", "corrected to sity@neu.example");
+    assertThat(browser.text("#notice"))
+        .contains("may already have reached the old address", "Sent again", "by operator")
+        .doesNotContain("queued");
+    assertThat(one(Integer.class, "select count(*) from resend")).isOne();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "user unknown, correct-address, sity@neu.example, has been replaced since. The order now has j***@neu.example",
-    "mailbox full, send-again, '', 'to j***@neu.example, because the address has just been corrected'"
+    "user unknown, correct-address, sity@neu.example, but another change replaced it",
+    "mailbox full, send-again, '', to the customer’s address"
   })
-  void noticeNamesTheAddressOfACorrectionThatHasOvertakenTheRequest(
+  void noticeWarnsOfACorrectionThatHasOvertakenTheRequest(
       String reply, String action, String typed, String notice) {
     PROVIDER.answers(422, reply);
     UUID order = paidOrder(event);
@@ -191,7 +194,9 @@ class OrderPageIT extends ServiceWithWebhooks {
     browser.find("#act-to").sendKeys(typed, Keys.ENTER);
 
     browser.shows("#notice", notice);
-    assertThat(browser.text("#notice")).doesNotContain("later emails go");
+    assertThat(browser.text("#notice.bad"))
+        .contains("Address corrected by the shop")
+        .doesNotContain("***");
     browser.shows("#emails > :nth-child(2) .summary", "accepted");
   }
 
@@ -208,7 +213,7 @@ class OrderPageIT extends ServiceWithWebhooks {
 
     browser.click("#act-do");
 
-    browser.shows("#notice", "Sent again by operator. Your request changed nothing.");
+    browser.shows("#notice", "This request changed nothing. Other steps: Sent again by operator.");
   }
 
   @Test
@@ -251,8 +256,8 @@ class OrderPageIT extends ServiceWithWebhooks {
 
   @ParameterizedTest
   @CsvSource({
-    "send-again, will be sent again to siti@neu.example",
-    "correct-address, corrected to siti@neu.example. 1 email will be sent again"
+    "send-again, to be sent again to siti@neu.example",
+    "correct-address, corrected to siti@neu.example. Kabar queued 1 email to be sent again"
   })
   void dialogKeepsItsAddressAfterALostResponse(String action, String notice) throws IOException {
     UUID order = paidOrder(event);
@@ -272,7 +277,7 @@ class OrderPageIT extends ServiceWithWebhooks {
         """);
     browser.click("#emails ." + action);
     if (action.equals("correct-address")) {
-      ORDERS.showsCorrection(order, "siti@neu.example");
+      ORDERS.showsCorrection(order, "siti@neu.example", "agent");
     }
     browser.find("#act-to").sendKeys("siti@neu.example", Keys.ENTER);
     browser.find("#act-problem:not([hidden])");
@@ -360,7 +365,7 @@ class OrderPageIT extends ServiceWithWebhooks {
     assertThat(browser.isVisible("#act-to")).isFalse();
     browser.click("#act-do");
 
-    browser.shows("#notice", "sent again to s***@pelanggan.example");
+    browser.shows("#notice", "sent again to the customer’s address");
     browser.shows("#emails > :nth-child(3) .summary", "accepted");
   }
 
@@ -683,14 +688,6 @@ class OrderPageIT extends ServiceWithWebhooks {
     awaitSent(event);
     report("g" + event, "bounced", messageOf(event));
     return order;
-  }
-
-  /** Submits the open dialog, and returns the notice. */
-  private static String correct(Browser agent, UUID order, String address) {
-    ORDERS.showsCorrection(order, address);
-    agent.find("#act-to").sendKeys(address, Keys.ENTER);
-    agent.shows("#notice", "corrected to " + address);
-    return agent.text("#notice");
   }
 
   /** An earlier attempt had no result, and its idempotency key has expired. */

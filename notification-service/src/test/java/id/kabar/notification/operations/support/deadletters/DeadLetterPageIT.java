@@ -89,7 +89,7 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     browser.click("#letter-replay");
     assertThat(deadLetterOf(event)).isEqualTo("OPEN REJECTED");
     browser.click("#act-do");
-    browser.shows("#notice", "is queued for sending");
+    browser.shows("#notice", "was queued for sending");
     awaitDeadLetter(event, "RESOLVED REJECTED");
     eventually().until(() -> browser.text("#waiting").equals("No open dead letters"));
   }
@@ -235,7 +235,7 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, was discarded", "true, was faster"})
+  @CsvSource({"false, was marked as handled", "true, changed nothing"})
   void resultAfterBackIsANoticeAndSparesTheNextDialog(boolean fails, String notice) {
     List<Long> ids = rejected(2).stream().map(this::idOf).toList();
     open();
@@ -326,7 +326,10 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
   }
 
   @ParameterizedTest
-  @CsvSource({"#discard-all, 1 dead letter discarded.", "#replay-all, : 1"})
+  @CsvSource({
+    "#discard-all, 1 dead letter discarded.",
+    "#replay-all, skipped 2 of the 3 dead letters."
+  })
   void bulkActionSparesWhatWasOpenedAfterItsCount(String button, String result) {
     List<UUID> counted = rejected(3);
     open();
@@ -352,12 +355,12 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
 
   @ParameterizedTest
   @CsvSource({
-    "discard, discard, Handled",
-    "discard, replay, Replaying",
-    "replay, discard, Handled",
-    "replay, replay, Replaying"
+    "discard, discard, marked it as handled",
+    "discard, replay, replayed it",
+    "replay, discard, marked it as handled",
+    "replay, replay, replayed it"
   })
-  void slowerOfTwoPeopleReadsWhoWasFaster(String action, String faster, String state) {
+  void requestThatChangesNothingNamesTheOtherStep(String action, String faster, String step) {
     UUID event = rejected();
     suspendSending();
     open();
@@ -369,8 +372,8 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     operator().post("/dead-letters/" + idOf(event) + "/" + faster, Map.of("reason", "x"));
     browser.run("release()");
 
-    browser.shows("#notice", "A colleague (operator) was faster");
-    assertThat(browser.text("#notice")).contains("changed nothing", "“" + state + "”");
+    browser.shows("#notice", "changed nothing");
+    assertThat(browser.text("#notice")).contains("Other steps: operator (your account) " + step);
     assertThat(browser.errors()).singleElement().asString().contains("409");
     browser.shows("#none", "No dead letters match");
     assertThat(browser.isVisible("dialog")).isFalse();
@@ -391,8 +394,83 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
 
     confirm();
 
-    browser.shows("#notice", "Your request was carried out afterwards.");
+    browser.shows(
+        "#notice.bad", "was queued for sending. Other steps: operator (your account) replayed it.");
     awaitSent(event);
+  }
+
+  @Test
+  void stepDuringASlowResponseIsNotTakenForTheUsersOwn() {
+    UUID event = rejected();
+    open();
+    browser.click("#letter-%s button".formatted(idOf(event)));
+    browser.click("#letter-replay");
+    browser.run(
+        """
+        const send = fetch;
+        const released = new Promise(resolve => window.release = resolve);
+        window.fetch = async (url, options) => {
+          const response = await send(url, options);
+          if (options.method === 'POST') await released;
+          return response;
+        };
+        """);
+    PROVIDER.answers(422);
+    confirm();
+    eventually().until(() -> get("/dead-letters/" + idOf(event)).path("attempts").size() == 2);
+    awaitDeadLetter(event, "OPEN REJECTED");
+
+    operator().post("/dead-letters/" + idOf(event) + "/discard", Map.of("reason", "x"));
+    browser.run("release()");
+
+    browser.shows("#notice", "letter " + idOf(event));
+    assertThat(browser.text("#notice.bad"))
+        .endsWith("Other steps: operator (your account) marked it as handled.");
+  }
+
+  @Test
+  void discardOfARejectedAddressIsCalledHandledAndPromisesNothing() {
+    long id = idOf(rejected());
+    open();
+    beginToDiscard(id);
+    assertThat(browser.text("#act-text")).contains("as handled").doesNotContain("will not be");
+
+    browser.run("release()");
+
+    browser.shows("#notice", "Dead letter %s was marked as handled.".formatted(id));
+  }
+
+  @Test
+  void warningSaysForAsLongAsThePageIsOffline() {
+    long id = idOf(rejected());
+    open();
+    browser.click("#discard-all");
+    browser.find("#act[open]");
+    operator().post("/dead-letters/" + id + "/discard", Map.of("reason", "x"));
+    confirm();
+    browser.shows("#notice", "changed nothing");
+    String warning = browser.text("#notice");
+
+    browser.run("window.send = fetch; window.fetch = () => Promise.reject(new TypeError())");
+    browser.shows("#notice", warning + " This page may be out of date");
+    browser.run("window.fetch = send");
+
+    eventually().until(() -> browser.text("#notice").equals(warning));
+    assertThat(warning).doesNotContain("current state");
+  }
+
+  @Test
+  void idInTheUrlOpensADeadLetterWithoutAReload() {
+    List<Long> ids = rejected(2).stream().map(this::idOf).toList();
+    open();
+
+    for (long id : ids) {
+      browser.run("location.hash = " + id);
+      browser.shows("#letter-title", "Dead letter " + id);
+    }
+    browser.run("history.back()");
+
+    browser.shows("#letter-title", "Dead letter " + ids.getFirst());
   }
 
   @ParameterizedTest
@@ -412,7 +490,9 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     operator().post("/dead-letters/" + idOf(event) + "/discard", Map.of("reason", "x"));
     browser.run("release()");
 
-    browser.shows("#notice", "was faster with all of them, so your request changed nothing.");
+    browser.shows("#notice", "changed nothing.");
+    assertThat(browser.text("#notice"))
+        .contains("operator (your account)", "(dead letter %s)".formatted(idOf(event)));
     browser.shows("#none", "No dead letters match");
     awaitFocusIn("main");
   }
@@ -429,8 +509,9 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     operator().post("/dead-letters/jobs/" + job + "/cancel", Map.of());
     browser.run("release()");
 
-    browser.shows("#notice", "A colleague (operator) was faster.");
-    assertThat(browser.text("#notice")).contains("is cancelled: 1 left open.");
+    browser.shows("#notice", "changed nothing.");
+    assertThat(browser.text("#notice")).contains("operator (your account) cancelled it.");
+    browser.shows("#jobs", "is cancelled: 1 left open.");
     assertThat(browser.errors()).singleElement().asString().contains("409");
     awaitFocusIn("#job-" + job);
   }
@@ -550,7 +631,7 @@ class DeadLetterPageIT extends ServiceWithWebhooks {
     browser.click("#letter-replay");
     browser.click("#act-do");
 
-    browser.shows("#notice", "is queued");
+    browser.shows("#notice", "was queued");
     assertThat(browser.is("scrollY > 0")).isTrue();
     assertThat(
             browser.is(
