@@ -91,8 +91,10 @@ class AddressCorrections {
                 Problems.optionalReason(request.reason()), RedeliveryRequest.NO_REASON)
             : Problems.reason(request.reason());
     String typed = requireNonNullElse(request.to(), "");
-    orders.correctAddress(order, TypedAddress.read(typed), operator, reason);
+    String valid = TypedAddress.read(typed);
+    // First, or an email that is claimed before the response would go to the old address.
     corrected.add(List.of(order));
+    orders.correctAddress(order, valid, operator, reason);
     corrected.refresh(); // reads its digest, in case order-service loses the correction
     log.info("Operator {} corrected the address of order {}", operator, order);
     StoredAddress address = TypedAddress.spellings(typed);
