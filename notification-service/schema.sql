@@ -176,7 +176,8 @@ end $$;
 -- The ledger: each email's claim and outcome. enqueue.sql and claim.sql consult it to drop duplicates.
 -- unknown_since is the mark "may be sent". unsent_claim equals owner until the current claim has set that mark, so
 -- take_over_email can tell whether an expired claim had reached the provider. overridden_unknown_since keeps the mark
--- of an email that was repeated without a valid idempotency key, so that it may exist twice.
+-- of an email that was repeated without a valid idempotency key, so that it may exist twice. recipient_hash is 16 bits
+-- of the address that the accepted call used. It is null if only a report, a person or a row shows the acceptance.
 CREATE TABLE processed_event (
     event_id uuid NOT NULL,
     order_id uuid NOT NULL,
@@ -209,6 +210,7 @@ CREATE TABLE processed_event (
     warnings text,
     sender_form text DEFAULT 'OWN' NOT NULL,
     sender_replaced boolean DEFAULT false NOT NULL,
+    recipient_hash smallint,
     CONSTRAINT processed_event_claimed
         CHECK (((state = 'SENDING') = ((owner IS NOT NULL) AND (claim_expires_at IS NOT NULL)))),
     CONSTRAINT processed_event_sent
@@ -508,6 +510,17 @@ ALTER TABLE attempt ADD CONSTRAINT attempt_event_id_fkey FOREIGN KEY (event_id)
     REFERENCES processed_event(event_id) ON DELETE CASCADE;
 ALTER TABLE attempt ADD CONSTRAINT attempt_letter_id_fkey FOREIGN KEY (letter_id)
     REFERENCES dead_letter(id) ON DELETE CASCADE;
+
+-- The recipient's hash for each attempt that called a provider. It is no column of attempt, because version 0.14.0
+-- prepares "select * from attempt", which a new column would fail in a transaction.
+CREATE TABLE attempt_recipient (
+    event_id uuid NOT NULL,
+    number integer NOT NULL,
+    recipient_hash smallint NOT NULL
+);
+ALTER TABLE attempt_recipient ADD CONSTRAINT attempt_recipient_pkey PRIMARY KEY (event_id, number);
+ALTER TABLE attempt_recipient ADD CONSTRAINT attempt_recipient_event_id_fkey FOREIGN KEY (event_id)
+    REFERENCES processed_event(event_id) ON DELETE CASCADE;
 
 -- The sending state that all instances share, in one row: pauses, outages and rejections of the account. It describes
 -- the primary provider. Each instance keeps the fallback provider's state in memory.

@@ -158,6 +158,16 @@ public final class GivenOrders {
     server.stubFor(get("/shop-outbox").willReturn(okJson(backlog).withStatus(status)));
   }
 
+  /** Runs the action after a request to correct this order has arrived, and before its response. */
+  public void beforeRespondingToCorrection(UUID order, Runnable action) {
+    server.addMockServiceRequestListener(
+        (request, _) -> {
+          if (request.getUrl().equals("/orders/" + order + "/corrections")) {
+            action.run();
+          }
+        });
+  }
+
   /** The bodies of the requests to correct this order. */
   public List<String> correctionsOf(UUID order) {
     return postsTo("/orders/" + order + "/corrections");

@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 /** The email becomes a dead letter. */
 public record Failed(ClaimedEmail email, FailedAttempt attempt) implements Result {
 
+  @Override
+  public Failed withRecipient(short hash) {
+    return new Failed(email, attempt.withRecipient(hash));
+  }
+
   /** Gives up on an email before a call. An earlier unknown outcome replaces the given cause. */
   public static Failed withoutCall(
       ClaimedEmail email, Cause cause, @Nullable FailureReason reason, String detail) {

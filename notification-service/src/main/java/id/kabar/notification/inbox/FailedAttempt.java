@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param providerStatus the HTTP status or SMTP reply code; null without a response
  * @param outcomeUnknown whether the provider may have accepted the email
  * @param reason null if the cause is all that rules need
+ * @param recipientHash of the address that it used; null if it made no call
  */
 public record FailedAttempt(
     Cause cause,
@@ -19,7 +20,18 @@ public record FailedAttempt(
     @Nullable String provider,
     @Nullable Integer providerStatus,
     boolean outcomeUnknown,
-    @Nullable FailureReason reason) {
+    @Nullable FailureReason reason,
+    @Nullable Short recipientHash) {
+
+  public FailedAttempt(
+      Cause cause,
+      String detail,
+      @Nullable String provider,
+      @Nullable Integer providerStatus,
+      boolean outcomeUnknown,
+      @Nullable FailureReason reason) {
+    this(cause, detail, provider, providerStatus, outcomeUnknown, reason, null);
+  }
 
   public FailedAttempt(
       Cause cause,
@@ -28,5 +40,9 @@ public record FailedAttempt(
       @Nullable Integer providerStatus,
       boolean outcomeUnknown) {
     this(cause, detail, provider, providerStatus, outcomeUnknown, null);
+  }
+
+  FailedAttempt withRecipient(short hash) {
+    return new FailedAttempt(cause, detail, provider, providerStatus, outcomeUnknown, reason, hash);
   }
 }

@@ -7,4 +7,9 @@ package id.kabar.notification.inbox;
 public sealed interface Result permits Sent, Erased, Retry, Failed {
 
   ClaimedEmail email();
+
+  /** The same with the hash of the address that its call used, if it records a call. */
+  default Result withRecipient(short hash) {
+    return this;
+  }
 }

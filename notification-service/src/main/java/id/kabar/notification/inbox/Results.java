@@ -59,7 +59,8 @@ public class Results {
       String messageId,
       Duration ago,
       String warnings,
-      boolean senderReplaced) {}
+      boolean senderReplaced,
+      @Nullable Short recipientHash) {}
 
   private record Evidence(boolean marked, @Nullable UUID orderId) {}
 
@@ -119,7 +120,8 @@ public class Results {
                         storableId(each.messageId()),
                         Duration.ofNanos(now - each.at()),
                         storable(String.join("\n", each.warnings())),
-                        each.senderReplaced()))
+                        each.senderReplaced(),
+                        each.recipientHash()))
             .toList();
     return Map.of("results", Rows.of(rows), "orders", ordersOf(results));
   }
@@ -242,7 +244,8 @@ public class Results {
                 attempt.provider(),
                 attempt.providerStatus(),
                 attempt.outcomeUnknown(),
-                attempt.reason()));
+                attempt.reason(),
+                attempt.recipientHash()));
   }
 
   private static String storableId(String messageId) {

@@ -26,6 +26,13 @@ public record Retry(
     this(email, attempt, failures, delay, null, false);
   }
 
+  @Override
+  public Retry withRecipient(short hash) {
+    return attempt == null
+        ? this
+        : new Retry(email, attempt.withRecipient(hash), failures, delay, sender, ownDeferral);
+  }
+
   /** Follows a definite rejection of the message's own sender, at once and spending no attempt. */
   public static Retry withSender(ClaimedEmail email, FailedAttempt attempt, SenderForm next) {
     return new Retry(email, attempt, email.failures(), Duration.ZERO, next, false);

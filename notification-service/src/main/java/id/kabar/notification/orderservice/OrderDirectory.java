@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import id.kabar.notification.event.Addresses;
 import id.kabar.support.addresses.Reasons;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -77,7 +79,21 @@ public class OrderDirectory {
       @Nullable String address,
       List<FormerAddress> formerAddresses) {
 
-    public @Nullable String addressAt(Instant time) {
+    /** The address with this hash, or else the one that the order had at this time. */
+    public @Nullable String addressOf(@Nullable Short hash, Instant time) {
+      String then = addressAt(time);
+      if (hash == null || (then != null && Addresses.hasHash(then, hash))) {
+        return then;
+      }
+      return Stream.concat(
+              Stream.ofNullable(address),
+              formerAddresses.stream().flatMap(each -> Stream.ofNullable(each.address())))
+          .filter(each -> Addresses.hasHash(each, hash))
+          .findFirst()
+          .orElse(then);
+    }
+
+    private @Nullable String addressAt(Instant time) {
       for (FormerAddress former : formerAddresses) {
         if (time.isBefore(former.until())) {
           return former.address();

@@ -2,6 +2,7 @@ package id.kabar.notification.sending;
 
 import static java.util.Objects.requireNonNull;
 
+import id.kabar.notification.event.Addresses;
 import id.kabar.notification.inbox.ClaimedEmail;
 import id.kabar.notification.inbox.FailedCalls;
 import id.kabar.notification.inbox.MarkTiming;
@@ -92,7 +93,14 @@ class ProviderCalls {
     return state.isRunning() && routes.mayCall(route, claimed);
   }
 
+  /** The result names the intended recipient, because {@code email.redirect-to} applies later. */
   Outcome send(ClaimedEmail email, Ready ready, Route route) {
+    short recipient = (short) Addresses.hash(ready.content().to());
+    Outcome outcome = makeCalls(email, ready, route);
+    return new Outcome(outcome.tag(), outcome.result().withRecipient(recipient), outcome.called());
+  }
+
+  private Outcome makeCalls(ClaimedEmail email, Ready ready, Route route) {
     var attempt = new Attempt(email, ready, route);
     if (!attempt.mayCall()) {
       return Outcomes.notCalled(email);

@@ -1,7 +1,5 @@
 package id.kabar.notification.status;
 
-import static java.util.Objects.requireNonNullElse;
-
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.event.Content;
@@ -13,6 +11,7 @@ import id.kabar.notification.provider.BounceReason;
 import id.kabar.notification.provider.bounces.MailboxAction;
 import id.kabar.notification.store.Cause;
 import id.kabar.notification.store.FailureReason;
+import id.kabar.notification.web.MaskedAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -120,11 +119,7 @@ public record EmailFacts(
 
   /** Whether it goes to the address of an order's customer, so that a correction applies to it. */
   public boolean isForCustomer() {
-    return event != null && event.isForCustomer() && followsItsEvent();
-  }
-
-  private boolean followsItsEvent() {
-    return !isCopy() && !isRedirected();
+    return event != null && event.isForCustomer() && !isCopy() && !isRedirected();
   }
 
   /** Whether it repeats an email of an order's customer at another address. */
@@ -166,20 +161,20 @@ public record EmailFacts(
         && event.recipient().equalsIgnoreCase(address)
         && records.emailsAbout(event).stream()
             .filter(each -> !records.isRedirected(each))
-            .filter(each -> !hasCorrectionBetween(each.receivedAt(), Instant.MAX))
+            .filter(each -> destinationOf(each) == Destination.CURRENT)
             .anyMatch(each -> hasReport(each.eventId(), "COMPLAINED"));
   }
 
   /**
-   * Whether the event's latest email to the customer has shown that the address does not exist, and
-   * no correction has followed its creation.
+   * Whether the event's latest email to the customer has shown that the current address does not
+   * exist.
    */
   public boolean isCustomersAddressUnknown() {
     return event != null
         && records.emailsAbout(event).reversed().stream()
             .filter(each -> !records.isRedirected(each))
             .limit(1)
-            .filter(each -> !hasCorrectionBetween(createdAt(each, event), Instant.MAX))
+            .filter(each -> destinationOf(each) == Destination.CURRENT)
             .anyMatch(records::failedAtUnknownAddress);
   }
 
@@ -250,7 +245,7 @@ public record EmailFacts(
 
   /** Its failed attempts, the oldest first. */
   public List<OrderRecords.Attempt> attempts() {
-    return records.attempts().stream().filter(each -> each.eventId().equals(id())).toList();
+    return records.attemptsOf(id());
   }
 
   private boolean isUnsent() {
@@ -298,86 +293,54 @@ public record EmailFacts(
             < event.attachmentCount();
   }
 
-  /** Whether the order's address was corrected between this email's creation and this time. */
-  public boolean wasCorrectedBefore(Instant time) {
-    return stored != null && event != null && wasCorrectedBetween(createdAt(stored, event), time);
+  public Destination destination() {
+    return stored == null ? Destination.CURRENT : destinationOf(stored);
   }
 
-  private static Instant createdAt(StoredEmail email, OrderEvent event) {
-    return requireNonNullElse(email.resentAt(), event.occurredAt());
+  /** For another email of the same event. */
+  public Destination destinationOf(StoredEmail email) {
+    return address().destinationOf(email, records);
   }
 
-  /** The masked recipient of a resend, unless a correction may have changed it since. */
+  public boolean wentToCurrentAddress(OrderRecords.Attempt attempt) {
+    var call = new RecordedCall(attempt.recipientHash(), attempt.at(), attempt.at());
+    return !isForCustomer() || address().destinationOf(call) == Destination.CURRENT;
+  }
+
+  /** The masked recipient of a resend, unless it is not known. */
   public @Nullable String resentTo() {
-    return stored == null || wasCorrectedBefore(records.addressedUntil(stored))
-        ? null
-        : stored.shownRecipient(event);
-  }
-
-  /** Whether the order's address was corrected after the last attempt had ended. */
-  public boolean wasCorrectedSince() {
-    return event != null && event.isForCustomer() && endedBeforeAnyOf(corrections());
-  }
-
-  /**
-   * The same for a list, which has no events. The caller must know that the email's event is for
-   * the order's customer.
-   */
-  public boolean endedBeforeAnyOf(List<Instant> corrections) {
-    if (stored == null || !followsItsEvent()) {
-      return false;
+    String queued = stored == null ? null : stored.shownRecipient(event);
+    if (stored == null || event == null || queued == null || !isForCustomer()) {
+      return queued;
     }
-    return corrections.stream().anyMatch(records.lastAttemptOf(stored)::isBefore);
+    return switch (destination()) {
+      case CURRENT ->
+          activity.corrections().isEmpty() ? queued : MaskedAddress.of(event.recipient());
+      // With more corrections, it may have gone to an address in between.
+      case FORMER -> address().correctionsAfter(stored.createdAt()) <= 1 ? queued : null;
+      case EITHER -> null;
+    };
   }
 
-  /**
-   * Whether it was sent, and the order's address was corrected after its first claim. The ledger
-   * does not show whether the accepted call began before that correction.
-   */
-  public boolean wasSentDuringCorrection() {
-    return event != null && event.isForCustomer() && wasSentDuringAnyOf(corrections());
-  }
-
-  /** The same for a list; see {@link #endedBeforeAnyOf}. */
-  boolean wasSentDuringAnyOf(List<Instant> corrections) {
-    Instant claimed = stored == null ? null : stored.firstClaimedAt();
-    Instant sent = stored == null ? null : stored.sentAt();
-    return claimed != null
-        && sent != null
-        && followsItsEvent()
-        && (situation() == Situation.SENT || situation() == Situation.DELIVERED)
-        && corrections.stream().anyMatch(at -> at.isAfter(claimed) && !at.isAfter(sent));
-  }
-
-  public boolean wasCorrectedAfter(Instant time) {
-    return wasCorrectedBetween(time, Instant.MAX);
-  }
-
-  /** Whether its situation concerns an address that a correction has replaced since. */
-  public boolean endedBeforeCorrection() {
-    return situation().concernsOneAddress() && wasCorrectedSince();
-  }
-
-  /**
-   * An attempt misses a correction that is made during it, or that its instance has not read yet.
-   * The address that it used is not recorded.
-   */
   public boolean mayHaveFailedAtFormerAddress() {
     return situation().isRejection()
         && situation().concernsOneAddress()
-        && (wasCorrectedSince() || wasCorrectedBefore(Instant.MAX));
+        && destination() != Destination.CURRENT;
   }
 
-  private boolean wasCorrectedBetween(Instant start, Instant end) {
-    return isForCustomer() && hasCorrectionBetween(start, end);
+  /** Whether a correction has followed its calls, even one that left the hash unchanged. */
+  public boolean precedesCorrection() {
+    return stored != null
+        && isForCustomer()
+        && address().correctionsAfter(RecordedCall.of(stored, records).getFirst().end()) > 0;
   }
 
-  private boolean hasCorrectionBetween(Instant start, Instant end) {
-    return corrections().stream().anyMatch(at -> at.isAfter(start) && at.isBefore(end));
-  }
-
-  private List<Instant> corrections() {
-    return activity.corrections().stream().map(OrderActivity.Correction::correctedAt).toList();
+  private OrderAddress address() {
+    return event == null || !event.isForCustomer()
+        ? OrderAddress.NOT_FOLLOWED
+        : new OrderAddress(
+            event.recipient(),
+            activity.corrections().stream().map(OrderActivity.Correction::correctedAt).toList());
   }
 
   public boolean isRedirected() {

@@ -23,7 +23,14 @@ public class HistoryQueries {
   private static final String EMAILS = SqlFile.read(HistoryQueries.class, "emails-of-order.sql");
 
   private static final String ATTEMPTS =
-      "select * from attempt where event_id = any(:emails) order by at";
+      """
+      select event_id, number, at, cause, reason, detail, provider, outcome_unknown, recipient_hash
+      from attempt a
+      left join lateral (
+          select recipient_hash from attempt_recipient where event_id = a.event_id and number = a.number offset 0) r on true
+      where event_id = any(:emails)
+      order by at
+      """;
 
   private static final String REPORTS = SqlFile.read(HistoryQueries.class, "reports-of-emails.sql");
   private static final String ACTIONS = SqlFile.read(HistoryQueries.class, "actions-of-order.sql");
@@ -52,7 +59,7 @@ public class HistoryQueries {
     return new OrderRecords(
         emails,
         deadLetters.ofOrder(order, ids),
-        jdbc.sql(ATTEMPTS).param("emails", ids).query(OrderRecords.Attempt.class).list(),
+        attempts(ids),
         jdbc.sql(ACTIONS).param("order", order).query(OrderRecords.Action.class).list(),
         reports(ids),
         jdbc.sql(LOSSES).param(order).query(OrderRecords.Loss.class).list());
@@ -101,6 +108,22 @@ public class HistoryQueries {
         List.of(),
         reports(ids),
         List.of());
+  }
+
+  /** Reads only what decides where these emails went. */
+  OrderRecords callsOf(Collection<UUID> emails) {
+    UUID[] ids = emails.toArray(UUID[]::new);
+    return new OrderRecords(
+        emails(null, ids, new String[0]),
+        deadLetters.ofOrder(null, ids),
+        attempts(ids),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  private List<OrderRecords.Attempt> attempts(UUID[] emails) {
+    return jdbc.sql(ATTEMPTS).param("emails", emails).query(OrderRecords.Attempt.class).list();
   }
 
   private List<StoredEmail> emails(@Nullable UUID order, UUID[] events, String[] types) {

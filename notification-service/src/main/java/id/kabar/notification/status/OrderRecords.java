@@ -1,7 +1,5 @@
 package id.kabar.notification.status;
 
-import static java.util.Objects.requireNonNullElse;
-
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.event.EventTypes;
 import id.kabar.notification.event.StoredHeaders;
@@ -30,7 +28,11 @@ public record OrderRecords(
     List<Report> reports,
     List<Loss> losses) {
 
-  /** A failed attempt. */
+  /**
+   * A failed attempt.
+   *
+   * @param recipientHash null without a call, after a crash, and from versions up to 0.14.0
+   */
   public record Attempt(
       UUID eventId,
       int number,
@@ -39,7 +41,8 @@ public record OrderRecords(
       @Nullable FailureReason reason,
       String detail,
       @Nullable String provider,
-      boolean outcomeUnknown) {
+      boolean outcomeUnknown,
+      @Nullable Short recipientHash) {
 
     public Situation situation() {
       return outcomeUnknown ? Situation.OUTCOME_UNKNOWN : Situation.ofFailure(cause, detail);
@@ -171,15 +174,8 @@ public record OrderRecords(
     return deadLetters.stream().filter(each -> email.equals(each.eventId())).findFirst();
   }
 
-  /** Until when a correction may have changed the address of this email. */
-  public Instant addressedUntil(StoredEmail email) {
-    return email.dueAt() != null ? Instant.MAX : lastAttemptOf(email);
-  }
-
-  Instant lastAttemptOf(StoredEmail email) {
-    return requireNonNullElse(
-        email.sentAt(),
-        deadLetterOf(email.eventId()).map(DeadLetter::lastFailedAt).orElse(email.receivedAt()));
+  List<Attempt> attemptsOf(@Nullable UUID email) {
+    return attempts.stream().filter(each -> each.eventId().equals(email)).toList();
   }
 
   /** Whether the email has failed because its address does not exist, even if it is closed. */

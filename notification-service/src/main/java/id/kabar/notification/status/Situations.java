@@ -6,14 +6,13 @@ import static java.util.stream.Collectors.toMap;
 import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.orderservice.OrderActivity;
-import java.time.Instant;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Describes emails of any orders as their histories do, without a request to order-service. */
@@ -24,8 +23,16 @@ public class Situations {
   public record Current(
       EmailState state, Situation situation, NextActor nextActor, boolean handled) {}
 
-  /** The emails that ended before a correction, and those that were being sent during one. */
-  public record Overtaken(Set<UUID> before, Set<UUID> during) {}
+  /**
+   * Where an email went.
+   *
+   * @param recipientHash of its accepted call, its first unknown outcome, or else its last call
+   */
+  public record Addressee(Destination destination, @Nullable Short recipientHash) {
+
+    /** For an email of an order that has had one address. */
+    public static final Addressee UNCORRECTED = new Addressee(Destination.CURRENT, null);
+  }
 
   private final HistoryQueries queries;
   private final EmailStatuses statuses;
@@ -50,23 +57,19 @@ public class Situations {
                 (first, _) -> first));
   }
 
-  /** Takes the times at which the address of each email was corrected. */
-  public Overtaken overtakenBy(Map<UUID, List<Instant>> correctionsOfEmail) {
-    var overtaken = new Overtaken(new HashSet<>(), new HashSet<>());
-    if (correctionsOfEmail.values().stream().allMatch(List::isEmpty)) {
-      return overtaken;
+  /** Has no entry for an email that is not stored, or if no address was corrected. */
+  public Map<UUID, Addressee> addressees(Map<UUID, OrderAddress> addressOfEmail) {
+    if (addressOfEmail.values().stream().allMatch(each -> each.corrections().isEmpty())) {
+      return Map.of();
     }
-    for (EmailFacts email : facts(correctionsOfEmail.keySet())) {
-      UUID id = requireNonNull(email.id());
-      List<Instant> corrections = correctionsOfEmail.getOrDefault(id, List.of());
-      if (email.endedBeforeAnyOf(corrections)) {
-        overtaken.before().add(id);
-      }
-      if (email.wasSentDuringAnyOf(corrections)) {
-        overtaken.during().add(id);
-      }
+    OrderRecords records = queries.callsOf(addressOfEmail.keySet());
+    Map<UUID, Addressee> found = new HashMap<>();
+    for (StoredEmail email : records.emails()) {
+      OrderAddress address = requireNonNull(addressOfEmail.get(email.eventId()));
+      Short hash = RecordedCall.of(email, records).getFirst().recipientHash();
+      found.put(email.eventId(), new Addressee(address.destinationOf(email, records), hash));
     }
-    return overtaken;
+    return found;
   }
 
   /** The stored ones of these emails, without their events. */

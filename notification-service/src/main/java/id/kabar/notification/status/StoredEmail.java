@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param repeatedInDoubt whether it was repeated after an unknown outcome, without a valid
  *     idempotency key
  * @param resendMayBeLost whether it has a reported failure, and a restore may have lost its resend
+ * @param attempts how many have begun, including one that is in flight or was accepted
+ * @param recipientHash of the accepted call; null if the ledger has not recorded its response
  * @param confirmedBy who confirmed that it arrived
  * @param refusalShared whether it is in the inbox after a refusal that other recipients got too
  * @param discardAudited whether its dead letter is discarded with an audit entry, and not by a
@@ -60,6 +62,8 @@ public record StoredEmail(
     boolean outcomeUnknown,
     boolean repeatedInDoubt,
     boolean resendMayBeLost,
+    int attempts,
+    @Nullable Short recipientHash,
     @Nullable String confirmedBy,
     boolean senderReplaced,
     boolean refusalShared,
@@ -85,6 +89,11 @@ public record StoredEmail(
     return Recipient.isErased(recipient) || (event != null && !event.hasPersonalData())
         ? null
         : recipient;
+  }
+
+  /** Its stored event has the address that its order had at this time. */
+  Instant createdAt() {
+    return Objects.requireNonNullElse(resentAt, Objects.requireNonNullElse(occurredAt, receivedAt));
   }
 
   /** For two emails of one order: whether both are for the same event, or resends of it. */

@@ -2,7 +2,7 @@
 with result as materialized (
     select * from json_to_recordset(cast(:results as json)) as r (
         event_id uuid, claim text, unknown_before timestamptz, failures integer, delay interval, sender_form text, own_deferral boolean, large boolean,
-        cause text, reason text, detail text, provider text, provider_status integer, outcome_unknown boolean)
+        cause text, reason text, detail text, provider text, provider_status integer, outcome_unknown boolean, recipient_hash smallint)
 ), released as (
     update processed_event e
     set state = 'UNSENT', owner = null, claim_expires_at = null, unsent_claim = null,
@@ -35,12 +35,22 @@ with result as materialized (
     from released
     where cause is not null
     on conflict do nothing
+), addressed as (
+    insert into attempt_recipient (event_id, number, recipient_hash)
+    select event_id, attempts, recipient_hash
+    from released
+    where recipient_hash is not null
+    on conflict do nothing
 ), trimmed as (
     -- an outage may repeat a failure for days, so only the latest 100 are kept
     delete from attempt a
     where event_id = any(array(select event_id from released where attempts > 100))
       and number <= (select attempts - 100 from released r where r.event_id = a.event_id)
       and not outcome_unknown
+    returning event_id, number
+), trimmed_recipients as (
+    delete from attempt_recipient
+    where event_id = any(array(select event_id from trimmed)) and (event_id, number) in (table trimmed)
 ), retried as (
     update inbox i
     set (due_at, failures, large) = (select case when sender_form is null then now() + delay else least(i.since, now()) end, failures, large

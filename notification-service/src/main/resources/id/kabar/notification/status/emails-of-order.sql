@@ -19,7 +19,7 @@ select event_id, coalesce(i.type, p.type, o.type, :receipt) as type, coalesce(i.
        p.unknown_since is not null or (d.expired_at is not null and p.state is null) as outcome_unknown, -- or is pruned
        p.overridden_unknown_since is not null as repeated_in_doubt,
        d.id is not null and may_have_lost_resend(event_id) as resend_may_be_lost,
-       p.confirmed_by, p.warnings, p.sender_replaced is true as sender_replaced,
+       coalesce(p.attempts, 0) as attempts, p.recipient_hash, p.confirmed_by, p.warnings, p.sender_replaced is true as sender_replaced,
        exists (select from failed_call f where f.event_id = i.event_id and shared_at is not null) as refusal_shared,
        -- A resend discards what it replaces in its own transaction, so both have the same time.
        d.state is not distinct from 'DISCARDED' and exists (

@@ -572,7 +572,13 @@ class QueuePlansIT {
 
   private void planOnEmptyTables(Runnable statements) {
     for (String table :
-        List.of("inbox", "processed_event", "dead_letter", "attempt", "failed_call")) {
+        List.of(
+            "inbox",
+            "processed_event",
+            "dead_letter",
+            "attempt",
+            "attempt_recipient",
+            "failed_call")) {
       store.run("vacuum analyze " + table);
     }
     for (int poll = 0; poll < 12; poll++) { // enough for the driver and the server to cache plans

@@ -14,12 +14,14 @@ import id.kabar.notification.store.GivenStore;
 import id.kabar.testservers.Database;
 import id.kabar.testservers.StoryLines;
 import id.kabar.testservers.TestPostgres;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -75,6 +77,19 @@ class TransitionsIT {
           .containsExactly(1, "smtp");
     }
     assertThat(store.texts("select cause from attempt")).containsExactly("OUTCOME_UNKNOWN");
+  }
+
+  @Test
+  void recipientOfAnAttemptIsKeptAsLongAsTheAttempt() {
+    for (int number = 1; number <= 3; number++) {
+      Cause cause = number == 1 ? Cause.OUTCOME_UNKNOWN : Cause.PROVIDER_UNAVAILABLE;
+      var retry = new Retry(store.claimOnly(email), GivenStore.failure(cause), 0, Duration.ZERO);
+      store.results.retryLater(List.of(retry.withRecipient((short) -number)));
+      store.run("update processed_event set attempts = 200 where attempts = 2");
+    }
+
+    assertThat(store.texts("select number || ' ' || recipient_hash from attempt_recipient"))
+        .containsExactlyInAnyOrder("1 -1", "201 -3");
   }
 
   @Test
@@ -207,6 +222,40 @@ class TransitionsIT {
     store.expireClaims();
 
     assertThat(ReleasedClaim.claimOne(store)).containsExactly("CLAIMED");
+  }
+
+  /**
+   * The driver prepares a statement again after a change of its columns, but not in a transaction.
+   */
+  @Test
+  void statementsThatTheLastReleaseHasPreparedSurviveTheUpgrade() throws SQLException {
+    Database database = TestPostgres.shared().freshDatabase("store", "notification_service");
+    var flyway =
+        Flyway.configure().dataSource(database.jdbcUrl(), database.user(), database.password());
+    flyway.target("712").load().migrate();
+    try (var released = new GivenStore(database)) {
+      released.enqueue(email);
+      Runnable statements =
+          () -> {
+            assertThat(ReleasedClaim.claimOne(released)).containsExactly("CLAIMED");
+            released
+                .jdbc
+                .sql("select * from attempt where event_id = any(:emails) order by at")
+                .param("emails", new UUID[] {id(email)})
+                .query()
+                .listOfRows();
+            released.expireClaims();
+            released.run("update inbox set expired_claims = 0");
+          };
+      Collections.nCopies(6, statements).forEach(Runnable::run);
+      assertThat(released.texts("select statement from pg_prepared_statements"))
+          .anyMatch(sql -> sql.startsWith("select * from attempt"));
+
+      flyway.target("latest").load().migrate();
+
+      released.connection.getConnection().setAutoCommit(false);
+      statements.run();
+    }
   }
 
   @Test

@@ -161,24 +161,24 @@ class AddressCorrectionIT extends RunningService {
   }
 
   @Test
-  void historyDoesNotNameTheAddressThatAResendHadBeforeACorrection() {
+  void historyNamesTheAddressOfAResendInFlightOnlyOnceItsCallIsRecorded() {
     UUID order = paidOrder(event);
     awaitSent(event);
     UUID key = UUID.randomUUID();
     PROVIDER.holdResponses();
     operator().post("/orders/" + order + "/emails/" + event + "/send-again", Map.of("key", key));
+    eventually().until(() -> PROVIDER.callsFor(key) == 1);
 
     ORDERS.showsCorrection(order, RIGHT);
     JsonNode pending = get("/orders/" + order);
     PROVIDER.releaseResponses();
     awaitSent(key);
 
-    assertThat(List.of(pending, get("/orders/" + order)))
-        .allSatisfy(
-            history ->
-                assertThat(history.toString())
-                    .contains("Sent again by operator")
-                    .doesNotContain("@pelanggan", "the same address"));
+    assertThat(pending.toString())
+        .contains("Sent again by operator", "Sent again, possibly to the old address.")
+        .doesNotContain("@pelanggan");
+    assertThat(get("/orders/" + order).toString())
+        .contains("Sent again to s***@pelanggan.example by operator", "not to the current address");
   }
 
   @Test
@@ -257,7 +257,7 @@ class AddressCorrectionIT extends RunningService {
   }
 
   @Test
-  void emailThatWasInFlightDuringACorrectionMayHaveGoneToEitherAddress() {
+  void emailThatWasInFlightDuringACorrectionIsInDoubtOnlyWithoutItsHash() {
     PROVIDER.holdResponses();
     UUID order = paidOrder(event);
     eventually().until(() -> PROVIDER.callsFor(event) == 1);
@@ -265,6 +265,12 @@ class AddressCorrectionIT extends RunningService {
     ORDERS.directory().corrected(order, RIGHT, Instant.now());
     PROVIDER.releaseResponses();
     awaitSent(event);
+    assertThat(get("/orders/" + order).at("/emails/0/beforeCorrection").asBoolean()).isTrue();
+
+    // As if version 0.14.0 had sent it.
+    jdbc.sql("update processed_event set recipient_hash = null where event_id = ?")
+        .param(event)
+        .update();
 
     JsonNode history = get("/orders/" + order);
     JsonNode listed =

@@ -39,6 +39,10 @@ class RedirectIT extends RunningService {
             "staging@toko.example " + OrderPaidRecords.ADDRESS,
             "staging@toko.example m%C3%BC+1@example.com");
     assertThat(get("/orders/" + order).toString()).contains("went to the test mailbox");
+    ORDERS.showsCorrection(order, "staging@toko.example");
+    assertThat(get("/orders/" + order).at("/emails/0/beforeCorrection").asBoolean()).isTrue();
+    ORDERS.showsCorrection(order, OrderPaidRecords.ADDRESS);
+    assertThat(get("/orders/" + order).at("/emails/0/beforeCorrection").asBoolean()).isFalse();
     assertThat(get("/diagnostics").toString()).contains("redirected to staging@toko.example");
     browser.open("http://localhost:" + port + "/", "agent", "secret");
     browser.shows("#redirect", "redirected to staging@toko.example");

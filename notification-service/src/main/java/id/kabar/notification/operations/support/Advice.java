@@ -8,6 +8,7 @@ import id.kabar.notification.provider.bounces.MailboxAction;
 import id.kabar.notification.recovery.redelivery.Obstacle;
 import id.kabar.notification.recovery.redelivery.RedeliveryPolicy;
 import id.kabar.notification.status.Delay;
+import id.kabar.notification.status.Destination;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Advice(String summary, List<EmailAction> actions) {
 
+  private static final String POSSIBLY_AT_OLD_ADDRESS = ", possibly at the old address";
+
   static Advice of(EmailFacts email, boolean hasPreview, boolean seesBounces) {
     return new Advice(summary(email, seesBounces), actions(email, hasPreview));
   }
@@ -36,11 +39,12 @@ record Advice(String summary, List<EmailAction> actions) {
     if (situation == Situation.ERASED || (situation == Situation.DISCARDED && email.isErased())) {
       return erased(email);
     }
-    if (email.wasSentDuringCorrection()) {
+    Destination destination = email.destination();
+    if (destination.isDuringCorrection(situation)) {
       return "The address was corrected after Kabar had begun to send it, so it may have gone to either address.";
     }
     if ((situation == Situation.SENT || situation == Situation.DELIVERED)
-        && email.endedBeforeCorrection()) {
+        && destination == Destination.FORMER) {
       return "It was sent before the address was corrected, so it went to the address that the order had then.";
     }
     if (situation == Situation.UNSUBSCRIBED) {
@@ -72,7 +76,7 @@ record Advice(String summary, List<EmailAction> actions) {
       if (!email.mayHaveFailedAtFormerAddress() || email.risksDuplicate()) {
         return failure + ".";
       }
-      return email.wasCorrectedSince()
+      return destination == Destination.FORMER
           ? "It did not reach the old address, and has not been sent to the corrected one yet."
           : failure
               + ", but that may concern only the old address; send it again to try the corrected one.";
@@ -87,7 +91,11 @@ record Advice(String summary, List<EmailAction> actions) {
       case COMPLAINED -> "It arrived, and the recipient marked it as spam.";
       case OUTCOME_UNKNOWN ->
           doubt(email)
-              + (email.endedBeforeCorrection() ? ", and the address was corrected afterwards" : "")
+              + switch (destination) {
+                case CURRENT -> "";
+                case FORMER -> ", and the address was corrected afterwards";
+                case EITHER -> POSSIBLY_AT_OLD_ADDRESS;
+              }
               + "; check with the "
               + recipient(email)
               + " or the email provider.";
@@ -154,7 +162,7 @@ record Advice(String summary, List<EmailAction> actions) {
   }
 
   private static String lastRejection(Situation situation, EmailFacts email) {
-    return situation.concernsOneAddress() && email.wasCorrectedSince()
+    return email.destination().isBeforeCorrection(situation)
         ? "It failed before the address was corrected"
         : rejection(situation, email);
   }
@@ -193,7 +201,9 @@ record Advice(String summary, List<EmailAction> actions) {
   private static String waiting(EmailFacts email) {
     Delay delay = requireNonNullElse(email.progress().delay(), Delay.QUEUE);
     if (delay != Delay.PROVIDER_RESPONSE && email.mayHaveArrived()) {
-      return "It may have arrived; Kabar will retry automatically, so do not send it again.";
+      return "It may have arrived"
+          + (email.destination() == Destination.CURRENT ? "" : POSSIBLY_AT_OLD_ADDRESS)
+          + "; Kabar will retry automatically, so do not send it again.";
     }
     if (email.waitsAfterSharedRefusal()
         && Set.of(Delay.NEXT_ATTEMPT, Delay.QUEUE, Delay.ACCOUNT).contains(delay)) {
@@ -202,7 +212,7 @@ record Advice(String summary, List<EmailAction> actions) {
     boolean full =
         email.attempts().reversed().stream()
             .limit(1)
-            .filter(each -> !email.wasCorrectedAfter(each.at()))
+            .filter(email::wentToCurrentAddress)
             .anyMatch(each -> each.situation() == Situation.MAILBOX_FULL);
     return delay == Delay.NEXT_ATTEMPT && full
         ? rejection(Situation.MAILBOX_FULL, email) + ", and Kabar will try again automatically."
@@ -219,10 +229,16 @@ record Advice(String summary, List<EmailAction> actions) {
     if (redirected && email.isForCustomer()) {
       return "Sent again to " + next.recipient() + ", an address for this email only.";
     }
+    Destination resend = email.destinationOf(next);
+    if (resend != Destination.CURRENT) {
+      return resend == Destination.FORMER
+          ? "Sent again, but not to the current address."
+          : "Sent again, possibly to the old address.";
+    }
     if (Objects.equals(next.redirected(), false) && email.isOneOffResendForCustomer()) {
       return "Sent again to the customer's address.";
     }
-    if (email.wasCorrectedBefore(email.records().addressedUntil(next))
+    if (email.destination() != Destination.CURRENT
         || (own.recipient() == null ? redirected : !own.recipient().equals(next.recipient()))) {
       return "Sent again to the corrected address.";
     }
@@ -297,7 +313,7 @@ record Advice(String summary, List<EmailAction> actions) {
       actions.retainAll(List.of(EmailAction.CONFIRM_ARRIVED));
     } else if (email.isCopy() || email.isPrivate()) {
       actions.remove(EmailAction.CORRECT_ADDRESS);
-      if (email.isPrivate() && situation == Situation.ADDRESS_UNKNOWN) {
+      if (email.isPrivate() && situation == Situation.ADDRESS_UNKNOWN && actions.isEmpty()) {
         actions.add(EmailAction.SEND_AGAIN); // the mailbox may exist by now
       }
     }
@@ -306,16 +322,16 @@ record Advice(String summary, List<EmailAction> actions) {
 
   private static List<EmailAction> suitable(Situation situation, EmailFacts email) {
     if (email.mayHaveFailedAtFormerAddress()) {
-      return email.wasCorrectedSince()
+      return email.destination() == Destination.FORMER
           ? List.of(EmailAction.SEND_AGAIN)
           : List.of(EmailAction.SEND_AGAIN, EmailAction.CORRECT_ADDRESS);
     }
     if (email.discardedRejection().orElse(null) == Situation.ADDRESS_UNKNOWN
-        && !email.wasCorrectedSince()) {
-      return List.of(EmailAction.CORRECT_ADDRESS);
+        && email.destination() != Destination.FORMER) {
+      return forUnknownAddress(email);
     }
     return switch (situation) {
-      case ADDRESS_UNKNOWN -> List.of(EmailAction.CORRECT_ADDRESS);
+      case ADDRESS_UNKNOWN -> forUnknownAddress(email);
       case BOUNCED, SUPPRESSED, ADDRESS_IN_DOUBT ->
           List.of(EmailAction.CORRECT_ADDRESS, EmailAction.SEND_AGAIN);
       case BLOCKED, UNDELIVERED ->
@@ -335,5 +351,12 @@ record Advice(String summary, List<EmailAction> actions) {
           ERASED ->
           List.of();
     };
+  }
+
+  /** A correction may lead to another mailbox with the same hash, so a person can still try it. */
+  private static List<EmailAction> forUnknownAddress(EmailFacts email) {
+    return email.precedesCorrection()
+        ? List.of(EmailAction.CORRECT_ADDRESS, EmailAction.SEND_AGAIN)
+        : List.of(EmailAction.CORRECT_ADDRESS);
   }
 }

@@ -40,12 +40,12 @@ import org.jspecify.annotations.Nullable;
  * @param resendOf the email that it repeats
  * @param copyOf for the shop's copy: the customer's email
  * @param redirected whether it is a resend to a one-off address
- * @param resentTo for a resend: its masked recipient, unless that was erased, has expired, or was
- *     corrected before it was sent
+ * @param resentTo for a resend: its masked recipient, unless that was erased, has expired, or is
+ *     not known after a correction
  * @param waitsFor null if nothing more is going to happen
  * @param label the situation in a few plain words
  * @param handled whether a person discarded it after the provider had rejected or bounced it
- * @param beforeCorrection whether its situation concerns an address that was corrected afterwards
+ * @param beforeCorrection whether its situation concerns an address that a correction has replaced
  * @param duringCorrection whether it was being sent during a correction, so that it may have gone
  *     to either address
  * @param mayHaveArrived whether the provider may have accepted it, although none of its attempts is
@@ -142,8 +142,8 @@ record EmailStatus(
         email.nextActor(),
         email.nextActor() == NextActor.PERSON,
         email.discardedRejection().isPresent(),
-        email.endedBeforeCorrection(),
-        email.wasSentDuringCorrection(),
+        email.destination().isBeforeCorrection(email.situation()),
+        email.destination().isDuringCorrection(email.situation()),
         email.risksDuplicate(),
         advice.summary(),
         now.until() == null || now.until().isBefore(email.readAt()) ? null : now.until(),

@@ -257,7 +257,7 @@ class Histories {
             + (email.key() == null || email.message() ? "" : "'" + email.key() + "' ");
     if (email.duringCorrection()) {
       return subject
-          + "may have gone to either address, because a correction followed the start of its first attempt.";
+          + "may have gone to either address, because the address was corrected while Kabar was sending it.";
     }
     if (email.beforeCorrection() && email.situation().isSuccess()) {
       return subject + "was sent before the address was corrected.";

@@ -7,6 +7,7 @@ import id.kabar.notification.deadletter.DeadLetter;
 import id.kabar.notification.deadletter.NextActor;
 import id.kabar.notification.deadletter.Refusal;
 import id.kabar.notification.orderservice.OrderEvent;
+import id.kabar.notification.status.Destination;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.OrderRecords;
 import id.kabar.notification.status.Situation;
@@ -185,7 +186,7 @@ public final class RedeliveryPolicy {
     boolean promising =
         stored.replays() == 0
             && stored.cause() != Cause.POISON
-            && !email.wasCorrectedSince()
+            && email.destination() != Destination.FORMER
             && !email.mayHaveFailedAtFormerAddress()
             && (stored.cause() != Cause.OUTCOME_UNKNOWN
                 || stored.refusal() == Refusal.OUTCOME_UNKNOWN);

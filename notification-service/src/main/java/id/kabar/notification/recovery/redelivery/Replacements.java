@@ -12,6 +12,7 @@ import id.kabar.notification.orderservice.OrderLookupFailed;
 import id.kabar.notification.recovery.redelivery.RedeliveryPolicy.Decision;
 import id.kabar.notification.recovery.redelivery.RedeliveryPolicy.Intent;
 import id.kabar.notification.restore.PossiblySentEmails;
+import id.kabar.notification.status.Destination;
 import id.kabar.notification.status.EmailFacts;
 import id.kabar.notification.status.Situation;
 import id.kabar.notification.status.StoredEmail;
@@ -97,18 +98,13 @@ public class Replacements {
     return resent.get();
   }
 
-  /**
-   * A resend's address is stored only masked, so its time decides. A correction's own resend
-   * follows it too closely for the clocks of two services, and is recognized by its id. A resend
-   * that still waits goes to the current address in any case.
-   */
+  /** A correction's own resend follows it too closely for the clocks of two services. */
   private static boolean isResendToCurrentAddress(UUID order, EmailFacts email) {
     StoredEmail stored = email.stored();
     return stored != null
         && stored.resentAt() != null
         && email.isForCustomer()
-        && (!email.wasCorrectedAfter(stored.resentAt())
-            || (stored.dueAt() != null && !stored.sending())
+        && ((email.destination() == Destination.CURRENT && !email.precedesCorrection())
             || stored.eventId().equals(correctionKey(order, email)));
   }
 

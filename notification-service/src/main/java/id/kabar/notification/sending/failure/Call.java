@@ -1,5 +1,6 @@
 package id.kabar.notification.sending.failure;
 
+import id.kabar.notification.event.Addresses;
 import id.kabar.notification.inbox.FailedCall;
 import id.kabar.notification.inbox.FailedCall.Sharing;
 import id.kabar.notification.provider.FailureKind;
@@ -22,7 +23,7 @@ public record Call(
   public static Call start(UUID eventId, String address, boolean probe, boolean shopCopy) {
     String to = address.toLowerCase(Locale.ROOT);
     int domain = to.substring(to.lastIndexOf('@') + 1).hashCode();
-    return new Call(eventId, to.hashCode(), domain, probe, shopCopy, System.nanoTime());
+    return new Call(eventId, Addresses.hash(address), domain, probe, shopCopy, System.nanoTime());
   }
 
   /** What all instances need to know of a failure; empty if the provider had no part in it. */

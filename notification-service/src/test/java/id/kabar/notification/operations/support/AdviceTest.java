@@ -145,6 +145,8 @@ class AdviceTest {
             circumstance.equals("unknown"),
             circumstance.startsWith("forced"),
             circumstance.equals("restored"),
+            0,
+            null,
             null,
             false,
             circumstance.equals("shared"),

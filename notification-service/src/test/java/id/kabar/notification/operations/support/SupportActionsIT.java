@@ -22,11 +22,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpHeaders;
@@ -175,9 +177,8 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertAdvice(
         receipt,
         "ADDRESS_UNKNOWN",
-        "This address does not exist, but that may concern only the old address; send it again to try the corrected one.",
+        "It did not reach the old address, and has not been sent to the corrected one yet.",
         "SEND_AGAIN",
-        "CORRECT_ADDRESS",
         "MARK_HANDLED");
 
     sendAgain(receipt, UUID.randomUUID(), "").expect(200);
@@ -202,6 +203,112 @@ class SupportActionsIT extends ServiceWithWebhooks {
 
     assertThat(resendsOfOrder()).isOne();
     assertThat(bodyOf(awaited(replacementOf(receipt)))).contains(RIGHT);
+  }
+
+  @Test
+  void emailThatOnlyTheCorrectedAddressHasReceivedIsSimplySent() {
+    correctAfterFailedCall(503);
+
+    activateSending();
+
+    assertThat(bodyOf(awaited(receipt))).contains(RIGHT);
+    assertShown(receipt, false, false, "s***@neu.example");
+    assertThat(summaryOf(receipt)).startsWith("The email provider accepted it");
+  }
+
+  @Test
+  void callWithAnUnknownOutcomeMayHaveReachedTheOldAddress() {
+    correctAfterFailedCall(500);
+    assertThat(summaryOf(receipt))
+        .isEqualTo(
+            "It may have arrived, possibly at the old address; Kabar will retry automatically, so do not send it again.");
+
+    activateSending();
+
+    assertShown(awaited(receipt), false, true, "s***@neu.example");
+    assertThat(List.of(summaryOf(receipt), get("/orders/" + order).required("verdict").asString()))
+        .allMatch(text -> text.contains("may have gone to either address"));
+  }
+
+  @Test
+  void resendThatIsClaimedBeforeTheCorrectionsResponseGoesToTheNewAddress() {
+    UUID resend = waitingResendOfReceipt();
+    var committed = new CompletableFuture<Void>();
+    var sent = new CompletableFuture<Void>();
+    ORDERS.beforeRespondingToCorrection(
+        order,
+        () -> {
+          ORDERS.showsCorrection(order, RIGHT);
+          committed.complete(null);
+          sent.join();
+        });
+    var correction = CompletableFuture.supplyAsync(this::correct, Thread::startVirtualThread);
+    try {
+      eventually().until(committed::isDone);
+      activateSending();
+      awaitSent(resend);
+    } finally {
+      sent.complete(null);
+    }
+
+    assertThat(bodyOf(resend)).contains(RIGHT);
+    assertThat(correction.join().expect(200).text()).contains("\"resent\":1");
+    assertThat(summaryOf(receipt)).isEqualTo("Sent again to the corrected address.");
+    assertThat(advice(resend).required("resentTo").asString()).isEqualTo("s***@neu.example");
+  }
+
+  @Test
+  void resendThatMissedTheShopsCorrectionIsShownAtTheOldAddress() {
+    UUID resend = waitingResendOfReceipt();
+    showCorrection(RIGHT); // not yet in the list of corrected orders
+
+    activateSending();
+
+    assertThat(bodyOf(awaited(resend))).contains(ADDRESS);
+    assertThat(summaryOf(receipt)).isEqualTo("Sent again, but not to the current address.");
+    assertShown(resend, true, false, "s***@pelanggan.example");
+    assertThat(advice(resend).required("resentTo").asString()).isEqualTo("s***@pelanggan.example");
+    assertThat(resentTo(RIGHT)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a~@pelanggan.example, b_@pelanggan.example", // another mailbox with the same hash
+    "siti@pelanggan.example, Siti@Pelanggan.example",
+    "siti@bücher.example, siti@xn--bcher-kva.example",
+    "siti@xn--bcher-kva.example, SITI@BÜCHER.example"
+  })
+  void correctionThatKeepsTheHashResendsNothingButOffersIt(String dead, String spelling) {
+    ORDERS.hasCustomer(order, dead);
+    UUID bounced = bounce(awaited(records().paidBy(dead, order)), NO_SUCH_USER);
+    ORDERS.showsCorrection(order, spelling);
+
+    assertThat(resentTo(spelling)).isZero();
+
+    assertThat(resendsOfOrder()).isZero();
+    assertAdvice(
+        bounced,
+        "ADDRESS_UNKNOWN",
+        "This address does not exist.",
+        "CORRECT_ADDRESS",
+        "SEND_AGAIN",
+        "MARK_HANDLED");
+  }
+
+  @Test
+  void namedRecipientOfAMessageIsComparedByItsAddress() {
+    GivenRequestedEmail email = request(ADDRESS);
+    email.event.put("mime", true).put("messageBytes", 80).put("dataExpired", true);
+    ORDERS
+        .files()
+        .mime(email.eventId, "Subject: Hi\r\nTo: Siti Rahayu <" + ADDRESS + ">\r\n\r\nHi\r\n");
+    sentReceipt();
+    sent(email);
+
+    showCorrection(ADDRESS.replace("siti", "Siti"));
+    assertThat(advice(email.eventId).required("beforeCorrection").asBoolean()).isFalse();
+    showCorrection(RIGHT);
+    assertThat(advice(email.eventId).required("beforeCorrection").asBoolean()).isTrue();
   }
 
   @Test
@@ -862,6 +969,50 @@ class SupportActionsIT extends ServiceWithWebhooks {
   private UUID sentReceipt() {
     records().paid(receipt, order);
     return awaited(receipt);
+  }
+
+  /** The receipt then waits for the end of a suspension. */
+  private void correctAfterFailedCall(int status) {
+    PROVIDER.answers(status);
+    PROVIDER.holdResponses();
+    records().paid(receipt, order);
+    eventually().until(() -> PROVIDER.callsFor(receipt) == 1);
+    suspendSending();
+    PROVIDER.releaseResponses();
+    eventually().until(() -> stateOf(receipt).equals("UNSENT"));
+    PROVIDER.reset();
+    showCorrection(RIGHT);
+    correct().expect(200);
+  }
+
+  private UUID waitingResendOfReceipt() {
+    sentReceipt();
+    suspendSending();
+    sendAgain(receipt, UUID.randomUUID(), "").expect(200);
+    return replacementOf(receipt);
+  }
+
+  private void showCorrection(String address) {
+    ORDERS.showsCorrection(order, address);
+    ORDERS.directory().corrected(order, address, Instant.now());
+  }
+
+  /** On the order's page, in the list and in the search. */
+  private void assertShown(UUID email, boolean before, boolean during, String recipient) {
+    JsonNode listed =
+        get("/emails")
+            .required("emails")
+            .valueStream()
+            .filter(row -> row.required("id").asString().equals(email.toString()))
+            .findAny()
+            .orElseThrow();
+    JsonNode found = get("/search?q=INV/" + order).requiredAt("/matches/0/mostUrgent");
+    assertThat(List.of(advice(email), listed, found))
+        .map(each -> List.of(each.get("beforeCorrection"), each.get("duringCorrection")).toString())
+        .containsOnly(List.of(before, during).toString());
+    assertThat(List.of(listed, found))
+        .map(each -> each.required("recipient").asString())
+        .containsOnly(recipient);
   }
 
   private void correctDuringRejectionOfReceipt() {

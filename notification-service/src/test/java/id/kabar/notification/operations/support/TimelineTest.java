@@ -43,7 +43,7 @@ class TimelineTest {
   void wordsARefusalAlikeWhetherOrNotItSuspendedSending(Cause cause) {
     var attempt =
         new OrderRecords.Attempt(
-            UUID.randomUUID(), 1, FAILED_AT, cause, null, "SMTP 550 No", "smtp", false);
+            UUID.randomUUID(), 1, FAILED_AT, cause, null, "SMTP 550 No", "smtp", false, null);
     when(records.attempts()).thenReturn(List.of(attempt));
 
     assertThat(plainSteps()).containsExactly("An attempt to send it failed");

@@ -5,9 +5,10 @@ import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.FormerAddress;
 import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.Recipients;
+import id.kabar.notification.status.OrderAddress;
+import id.kabar.notification.status.Situations.Addressee;
 import id.kabar.notification.web.MaskedAddress;
 import java.time.Instant;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +29,15 @@ record Dispatch(
     @Nullable Instant addressedAt) {
 
   /** Masked. Null if it was erased, and if order-service cannot confirm that it was not. */
-  @Nullable String recipient(@Nullable OrderRecipient order, @Nullable EmailRecipient request) {
+  @Nullable String recipient(
+      @Nullable OrderRecipient order, @Nullable EmailRecipient request, Addressee addressee) {
     String address;
     if (request != null && !request.toCustomer()) {
       address = request.recipient();
     } else {
       address = order == null ? null : order.address();
       if (order != null && address != null && addressedAt != null) {
-        address = order.addressAt(addressedAt);
+        address = order.addressOf(addressee.recipientHash(), addressedAt);
       }
     }
     if (address == null || Recipient.isErased(resentTo)) {
@@ -46,14 +48,14 @@ record Dispatch(
         : resentTo;
   }
 
-  /** When the address of the order was corrected, if the email's event is for its customer. */
-  List<Instant> corrections(Recipients known, UUID order) {
-    if (!known.email(originalId).map(EmailRecipient::toCustomer).orElse(true)) {
-      return List.of();
-    }
-    return known.order(order).stream()
-        .flatMap(it -> it.formerAddresses().stream())
-        .map(FormerAddress::until)
-        .toList();
+  OrderAddress addressToFollow(Recipients known, UUID order) {
+    return known
+        .order(order)
+        .filter(_ -> known.email(originalId).map(EmailRecipient::toCustomer).orElse(true))
+        .map(
+            it ->
+                new OrderAddress(
+                    it.address(), it.formerAddresses().stream().map(FormerAddress::until).toList()))
+        .orElse(OrderAddress.NOT_FOLLOWED);
   }
 }

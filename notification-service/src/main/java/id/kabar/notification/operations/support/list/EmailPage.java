@@ -36,7 +36,8 @@ public record EmailPage(
    * @param subject of a message, if the caller may see it
    * @param recipient masked; null if it was erased or is not known
    * @param handled whether a person discarded it after the provider had rejected or bounced it
-   * @param beforeCorrection whether its situation concerns an address that was corrected afterwards
+   * @param beforeCorrection whether its situation concerns an address that a correction has
+   *     replaced
    * @param duringCorrection whether it was being sent during a correction, so that it may have gone
    *     to the address before {@code recipient}
    * @param copy whether it is the shop's copy

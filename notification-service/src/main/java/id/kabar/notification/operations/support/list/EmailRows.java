@@ -15,12 +15,13 @@ import id.kabar.notification.orderservice.OrderDirectory.EmailRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.OrderRecipient;
 import id.kabar.notification.orderservice.OrderDirectory.Recipients;
 import id.kabar.notification.orderservice.OrderServiceException;
+import id.kabar.notification.status.Destination;
+import id.kabar.notification.status.OrderAddress;
 import id.kabar.notification.status.Situations;
-import id.kabar.notification.status.Situations.Overtaken;
+import id.kabar.notification.status.Situations.Addressee;
 import id.kabar.notification.store.QueueStatements;
 import id.kabar.notification.web.MaskedAddress;
 import id.kabar.support.database.SqlFile;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -100,11 +101,12 @@ public class EmailRows {
     } catch (OrderServiceException e) {
       failure = e.getMessage();
     }
-    Overtaken corrected = overtaken(dispatches.values(), orderOfEmail, recipients);
+    Map<UUID, Addressee> addressees = addressees(dispatches.values(), orderOfEmail, recipients);
     List<ListedEmail> rows = new ArrayList<>();
     for (Selected each : emails) {
       Dispatch dispatch = requireNonNull(dispatches.get(each.email().eventId()));
-      rows.add(row(each, dispatch, recipients, corrected, failure != null, subjects));
+      Addressee addressee = addressees.getOrDefault(dispatch.eventId(), Addressee.UNCORRECTED);
+      rows.add(row(each, dispatch, recipients, addressee, failure != null, subjects));
     }
     return new Rows(rows, recipients, failure);
   }
@@ -124,28 +126,31 @@ public class EmailRows {
     Set<UUID> ids = new LinkedHashSet<>(orderOfEmail.values());
     dispatches.forEach(each -> ids.add(each.originalId()));
     Recipients found = orders.recipients(ids);
-    Set<UUID> corrected = overtaken(dispatches, orderOfEmail, found).before();
+    Map<UUID, Addressee> addressees = addressees(dispatches, orderOfEmail, found);
     Map<UUID, Addressed> addressed = new HashMap<>();
     for (Dispatch each : dispatches) {
       OrderRecipient order =
           found.order(requireNonNull(orderOfEmail.get(each.eventId()))).orElse(null);
       EmailRecipient request = found.email(each.originalId()).orElse(null);
-      boolean other = each.resentTo() != null || corrected.contains(each.eventId());
+      Addressee addressee = addressees.getOrDefault(each.eventId(), Addressee.UNCORRECTED);
+      boolean other = each.resentTo() != null || addressee.destination() == Destination.FORMER;
       addressed.put(
-          each.eventId(), new Addressed(request, other ? each.recipient(order, request) : null));
+          each.eventId(),
+          new Addressed(request, other ? each.recipient(order, request, addressee) : null));
     }
     return addressed;
   }
 
-  private Overtaken overtaken(
+  private Map<UUID, Addressee> addressees(
       Collection<Dispatch> emails, Map<UUID, UUID> orderOfEmail, Recipients known) {
-    Map<UUID, List<Instant>> corrections = new HashMap<>();
+    Map<UUID, OrderAddress> addresses = new HashMap<>();
     for (Dispatch each : emails) {
       UUID order = requireNonNull(orderOfEmail.get(each.eventId()));
-      corrections.put(each.eventId(), each.corrections(known, order));
-      corrections.putIfAbsent(each.originalId(), List.of()); // an old resend is compared with it
+      addresses.put(each.eventId(), each.addressToFollow(known, order));
+      // An old resend is compared with its original.
+      addresses.putIfAbsent(each.originalId(), OrderAddress.NOT_FOLLOWED);
     }
-    return situations.overtakenBy(corrections);
+    return situations.addressees(addresses);
   }
 
   private Map<UUID, Dispatch> dispatchesOf(Stream<UUID> emails) {
@@ -160,7 +165,7 @@ public class EmailRows {
       Selected selected,
       Dispatch dispatch,
       Recipients recipients,
-      Overtaken corrected,
+      Addressee addressee,
       boolean incomplete,
       boolean subjects) {
     Candidate email = selected.email();
@@ -184,15 +189,15 @@ public class EmailRows {
                 .copyRecipient(kind, email.eventId(), dispatch.copyOf())
                 .map(MaskedAddress::of)
                 .orElse(null)
-            : dispatch.recipient(order, request),
+            : dispatch.recipient(order, request, addressee),
         selected.state(),
         selected.situation(),
         Labels.of(selected.situation()),
         selected.nextActor(),
         selected.nextActor() == NextActor.PERSON,
         selected.handled(),
-        selected.situation().concernsOneAddress() && corrected.before().contains(email.eventId()),
-        corrected.during().contains(email.eventId()),
+        addressee.destination().isBeforeCorrection(selected.situation()),
+        addressee.destination().isDuringCorrection(selected.situation()),
         copy,
         !copy && request != null && request.ccOrBcc(),
         dispatch.resend(),
