@@ -46,6 +46,8 @@ enum Guarantee {
   MISSING_EMAIL_IS_NAMED,
   BALANCE_IS_COMPLETE,
   VIEWS_AGREE,
+  /** An email is shown at the current or a former address only if its calls went there. */
+  SHOWN_ADDRESS_IS_TRUE,
   /** "Handled" closes no email that has arrived, and no report with another error. */
   SUPPORT_CLOSES_ONLY_REJECTIONS,
   CORRECTED_ADDRESS_CAN_BE_TRIED,

@@ -19,6 +19,7 @@ final class Guarantees {
   final TableHistory history;
   final Attention attention;
   final Resends resends;
+  final Destinations destinations;
 
   private final EmailOrder order;
   private final World world;
@@ -44,6 +45,7 @@ final class Guarantees {
     history = new TableHistory(world, shop, ledger, resends);
     attention = new Attention(world, shop, ledger, views, faults);
     privacy = new Privacy(world, shop);
+    destinations = new Destinations(world, shop, ledger, views, faults);
   }
 
   void checkAfterStep() {
@@ -81,6 +83,7 @@ final class Guarantees {
     resends.checkAfterRecovery();
     expiries.checkAfterRecovery();
     brands.checkNothingWaits();
+    destinations.check();
     privacy.checkErasures();
     for (Report report : shop.reports()) {
       Guarantee.IGNORED_ROW_HAS_WARNING.require(!report.ignoredSilently, report::toString);

@@ -428,6 +428,7 @@ final class Run {
       case SEARCH -> pick(step, support::canSearch).ifPresent(support::search);
       case COMPARE_VIEWS -> {
         guarantees.views.check();
+        guarantees.destinations.check();
         guarantees.messages.checkViews();
         guarantees.expiredData.checkViews();
         support.checkPartialSearches(shop.reports());

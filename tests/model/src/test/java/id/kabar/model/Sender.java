@@ -174,6 +174,7 @@ final class Sender {
   void restart() {
     for (ClaimedEmail email : claimed) {
       guarantees.faults.note(nameOf(email), Fault.CALL_INTERRUPTED);
+      guarantees.destinations.noteUnrecordedCall(email.eventId());
       guarantees.faults.noteCrash(nameOf(email));
     }
     claimed.clear();

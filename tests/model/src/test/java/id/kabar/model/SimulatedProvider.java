@@ -42,7 +42,11 @@ final class SimulatedProvider implements RawEmailProvider {
   record Message(
       String id, UUID key, EmailName email, Email content, RawMessage mime, Instant at) {}
 
+  /** One call for a customer's email. */
+  record Call(UUID key, String to, boolean responseLost) {}
+
   private final Clock clock;
+  private final List<Call> calls = new ArrayList<>();
   private final List<Message> accepted = new ArrayList<>();
   private final List<Message> copies = new ArrayList<>();
   private final Map<EmailName, Fault> faults = new HashMap<>();
@@ -59,6 +63,7 @@ final class SimulatedProvider implements RawEmailProvider {
   }
 
   void reset(boolean supportsKeys) {
+    calls.clear();
     accepted.clear();
     copies.clear();
     faults.clear();
@@ -94,6 +99,10 @@ final class SimulatedProvider implements RawEmailProvider {
 
   List<Message> accepted(EmailName email) {
     return accepted.stream().filter(each -> each.email().equals(email)).toList();
+  }
+
+  List<Call> calls(UUID key) {
+    return calls.stream().filter(each -> each.key().equals(key)).toList();
   }
 
   /** The shop's copies, which are always accepted, and are in no other list. */
@@ -145,6 +154,7 @@ final class SimulatedProvider implements RawEmailProvider {
     }
     Response response = next;
     next = Response.ACCEPT;
+    calls.add(new Call(key, email.to(), response == Response.LOST));
     Message message = underKey(accepted, key).orElseGet(() -> accept(key, email, mime, response));
     if (response == Response.LOST) {
       faults.put(message.email(), Fault.CALL_INTERRUPTED);
