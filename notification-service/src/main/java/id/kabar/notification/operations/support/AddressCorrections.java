@@ -30,7 +30,7 @@ class AddressCorrections {
   private static final Logger log = LoggerFactory.getLogger(AddressCorrections.class);
 
   private static final String NOTHING_RESENT =
-      "The address was corrected, but nothing was sent again. ";
+      "The address was corrected, but this request sent nothing again. ";
 
   /**
    * An operator's request.

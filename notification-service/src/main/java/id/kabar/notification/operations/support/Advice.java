@@ -109,10 +109,7 @@ record Advice(String summary, List<EmailAction> actions) {
               ? "It may have arrived, and an operator decided not to send it again."
               : email
                   .discardedRejection()
-                  .map(
-                      why ->
-                          lastRejection(why, email)
-                              + "; the email was marked as handled, so nothing is left to do.")
+                  .map(why -> lastRejection(why, email) + "; the email was marked as handled.")
                   .orElse("It was not delivered, and an operator decided that it need not be.");
       case EXPIRED -> "It expired before it could be sent; the shop must request a new email.";
       case EXPIRED_IN_DOUBT -> "It may have arrived, and is not sent again because it has expired.";

@@ -115,7 +115,8 @@ class SupportActionsIT extends ServiceWithWebhooks {
   void repeatedCorrectionCompletesAFailedOneButDoesNotResendWhatBouncedAgain() {
     bounce(sentReceipt(), NO_SUCH_USER);
     ORDERS.failsForEventsOf(order);
-    assertThat(correct().expect(503).text()).contains("corrected, but nothing was sent again");
+    assertThat(correct().expect(503).text())
+        .contains("corrected, but this request sent nothing again");
     ORDERS.showsCorrection(order, RIGHT);
     assertAdvice(
         receipt,
@@ -160,7 +161,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
                       forced.replace("}", ",\"ids\":[" + idOf(receipt) + "]}"))))
           .allSatisfy(each -> assertThat(each.expect(409).text()).contains("ledger-being-checked"));
       assertThat(correct().expect(409).text())
-          .contains("ledger-being-checked", "corrected, but nothing was sent again");
+          .contains("ledger-being-checked", "corrected, but this request sent nothing again");
       assertThat(resendsOfOrder()).isZero();
 
       jdbc.sql("update outcome_recovery set wanted_at = now() - interval '1 hour'").update();
@@ -684,7 +685,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
       assertAdvice(
           email,
           "DISCARDED",
-          "This address does not exist; the email was marked as handled, so nothing is left to do.",
+          "This address does not exist; the email was marked as handled.",
           "CORRECT_ADDRESS");
       assertThat(audit(email)).containsExactly("agent DISCARD");
     }
@@ -834,7 +835,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
         .containsExactly(
             "It was sent before the address was corrected, so it went to the address that the order had then.",
             "It may have arrived, and the address was corrected afterwards; check with the customer or the email provider.",
-            "It failed before the address was corrected; the email was marked as handled, so nothing is left to do.",
+            "It failed before the address was corrected; the email was marked as handled.",
             "It failed before the address was corrected, and it cannot be sent again because its attachments have expired; the shop must request a new email.",
             "The email provider accepted it, and Kabar knows of neither a delivery nor a problem.");
     arrived(unknown).expect(200);
