@@ -93,7 +93,7 @@ final class Destinations {
       holds =
           !received.contains(current) && calls.stream().anyMatch(it -> !it.to().equals(current));
     } else if (during) {
-      holds = inDoubt && calls.stream().anyMatch(it -> !it.to().equals(current));
+      holds = inDoubt && calls.stream().map(it -> it.to().equals(current)).distinct().count() == 2;
     } else if (ACCEPTED.contains(situation)) {
       holds = received.stream().allMatch(current::equals);
     } else {

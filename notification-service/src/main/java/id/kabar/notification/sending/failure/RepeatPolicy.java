@@ -102,7 +102,8 @@ public class RepeatPolicy {
                 + ") at "
                 + unknown.since()
                 + " may have been accepted";
-    String name = SelectedProvider.nameOf(provider);
+    // This attempt makes no call. It names a provider only in place of a call whose record is lost.
+    String name = unknown.count() == 0 ? SelectedProvider.nameOf(provider) : null;
     return new Failed(
         email,
         new FailedAttempt(

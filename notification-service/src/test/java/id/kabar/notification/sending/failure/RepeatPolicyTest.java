@@ -60,6 +60,17 @@ class RepeatPolicyTest {
         .contains(expected);
   }
 
+  /** Otherwise the page would say that it may have reached an address that was corrected since. */
+  @ParameterizedTest
+  @CsvSource({"1,", "0, smtp"})
+  void withheldAttemptNamesAProviderOnlyInPlaceOfALostCall(int count, String expected) {
+    UnknownAttempts unknown = unknown("smtp", count, Duration.ofMinutes(30), false);
+
+    assertThat(policy(null).withhold(claimed(0, unknown), provider("smtp")).orElseThrow())
+        .isInstanceOfSatisfying(
+            Failed.class, failed -> assertThat(failed.attempt().provider()).isEqualTo(expected));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
