@@ -61,7 +61,7 @@ async function postWithAddress(path, body) {
  */
 function effectOfSendingAgain(order, email) {
   if (email.mayHaveArrived) return 'This email may have arrived. Check with the recipient or the provider first.';
-  if (email.beforeCorrection || email.duringCorrection) return `The address was corrected ${email.beforeCorrection ? 'after this email' : 'after Kabar had begun to send this email'}. Kabar sends it to the customer’s address, currently ${order.customer}, even if it has already reached the customer.`;
+  if (email.beforeCorrection || email.duringCorrection) return `This email ${email.beforeCorrection ? 'went' : 'may have gone'} to an old address. Kabar sends it to the customer’s address, currently ${order.customer}, even if it has already reached the customer.`;
   if (['SENT', 'DELIVERED', 'ARRIVED'].includes(email.situation)) return 'This email was already sent. The recipient gets it once more.';
   return `Kabar sends this email again${email.private ? ', to the same address' : ''}.`;
 }

@@ -22,7 +22,7 @@ export const toneOf = ({ situation, needsAttention, beforeCorrection, duringCorr
 function labelOf({ label, situation, needsAttention, handled, beforeCorrection, duringCorrection }) {
   if (duringCorrection) return 'Sent to the old or the new address';
   if (!beforeCorrection) return handled ? 'Handled' : label;
-  return `${['OUTCOME_UNKNOWN', 'COMPLAINED'].includes(situation) ? label : needsAttention ? 'Failed' : 'Sent'} before the address was corrected`;
+  return `${['OUTCOME_UNKNOWN', 'COMPLAINED'].includes(situation) ? `${label} at` : needsAttention ? 'Failed at' : 'Sent to'} the old address`;
 }
 
 /** @param {Status} email */

@@ -45,7 +45,7 @@ record Advice(String summary, List<EmailAction> actions) {
     }
     if ((situation == Situation.SENT || situation == Situation.DELIVERED)
         && destination == Destination.FORMER) {
-      return "It was sent before the address was corrected, so it went to the address that the order had then.";
+      return "It was sent to an old address, which a correction has replaced.";
     }
     if (situation == Situation.UNSUBSCRIBED) {
       return rejection(situation, email) + ".";
@@ -93,7 +93,7 @@ record Advice(String summary, List<EmailAction> actions) {
           doubt(email)
               + switch (destination) {
                 case CURRENT -> "";
-                case FORMER -> ", and the address was corrected afterwards";
+                case FORMER -> ", but only at the old address";
                 case EITHER -> POSSIBLY_AT_OLD_ADDRESS;
               }
               + "; check with the "
@@ -160,7 +160,7 @@ record Advice(String summary, List<EmailAction> actions) {
 
   private static String lastRejection(Situation situation, EmailFacts email) {
     return email.destination().isBeforeCorrection(situation)
-        ? "It failed before the address was corrected"
+        ? "It failed at the old address"
         : rejection(situation, email);
   }
 

@@ -260,7 +260,7 @@ class Histories {
           + "may have gone to either address, because the address was corrected while Kabar was sending it.";
     }
     if (email.beforeCorrection() && email.situation().isSuccess()) {
-      return subject + "was sent before the address was corrected.";
+      return subject + "was sent to an old address, which a correction has replaced.";
     }
     if (email.situation() == Situation.OUTCOME_UNKNOWN
         || email.situation() == Situation.EXPIRED_IN_DOUBT) {

@@ -326,8 +326,8 @@ class OrderPageIT extends ServiceWithWebhooks {
 
   @ParameterizedTest
   @CsvSource({
-    "delivered, Sent before the address was corrected, false",
-    "bounced, Failed before the address was corrected, true"
+    "delivered, Sent to the old address, false",
+    "bounced, Failed at the old address, true"
   })
   void emailIsNotPairedWithALaterAddress(String outcome, String badge, boolean highlighted) {
     UUID order = paidOrder(event);

@@ -340,7 +340,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
         .update();
 
     assertThat(correct().expect(429).text())
-        .contains("nothing was sent again", "in the last hour")
+        .contains("sent nothing again", "in the last hour")
         .doesNotContain("resent");
     assertThat(resendsOfOrder()).isZero();
 
@@ -833,10 +833,10 @@ class SupportActionsIT extends ServiceWithWebhooks {
     assertThat(List.of(receipt, unknown, closed, invoice.eventId, warehouse))
         .map(this::summaryOf)
         .containsExactly(
-            "It was sent before the address was corrected, so it went to the address that the order had then.",
-            "It may have arrived, and the address was corrected afterwards; check with the customer or the email provider.",
-            "It failed before the address was corrected; the email was marked as handled.",
-            "It failed before the address was corrected, and it cannot be sent again because its attachments have expired; the shop must request a new email.",
+            "It was sent to an old address, which a correction has replaced.",
+            "It may have arrived, but only at the old address; check with the customer or the email provider.",
+            "It failed at the old address; the email was marked as handled.",
+            "It failed at the old address, and it cannot be sent again because its attachments have expired; the shop must request a new email.",
             "The email provider accepted it, and Kabar knows of neither a delivery nor a problem.");
     arrived(unknown).expect(200);
   }
