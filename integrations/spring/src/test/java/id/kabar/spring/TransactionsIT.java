@@ -308,7 +308,7 @@ class TransactionsIT {
     withPoolTimeout(
         Integer.MAX_VALUE,
         () ->
-            assertThat(CompletableFuture.allOf(inBackground(reader), inBackground(reader)))
+            assertThat(inBackground(reader).runAfterBoth(inBackground(reader), () -> {}))
                 .succeedsWithin(Duration.ofSeconds(30)));
 
     assertRows(ANI, ANI);

@@ -134,8 +134,9 @@ class NotificationsTest {
     String result =
         """
         {"matched": 3, "discarded": 1, "inFlight": %s, "remaining": 0, "pendingDeadLetters": 0}
-        """;
-    try (var service = new FakeDeployment(result.formatted(inFlight))) {
+        """
+            .formatted(inFlight);
+    try (var service = new FakeDeployment(result)) {
       var run = service.kabar("notifications", "discard", "--kind=a", "--reason=loop");
 
       assertThat(run.output() + run.errors()).contains(said).doesNotContain(omitted);
