@@ -278,9 +278,9 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void deadLetterThatIsSkippedDespiteItsIdHasAKnownOutcome() throws IOException {
+  void deadLetterThatIsSkippedDespiteItsIdIsCounted() throws IOException {
     assertThat(output("{\"matched\":1}", "dead-letters", "arrived", "7"))
-        .contains("their outcome is known: 1.");
+        .contains("their outcome is known or another request changed them: 1.");
   }
 
   @Test
