@@ -112,7 +112,10 @@ final class ShopCrashRun {
     }
     int done = shop.database().rows("done");
     whileShopRuns("order-service applies a row", () -> shop.database().rows("done") > done);
-    if (program.isAlive()) {
+    // On a busy machine, the shop can finish first. Its rows are then still to be read.
+    patiently("order-service applies a row of the finished shop")
+        .until(() -> shop.database().rows("waiting") == 0 || shop.database().rows("done") > done);
+    if (shop.database().rows("done") > done) {
       orderService.kill();
       orderServiceKills++;
       orderService.launch();
