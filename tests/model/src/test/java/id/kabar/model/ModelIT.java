@@ -61,7 +61,7 @@ class ModelIT {
   static Stream<String> knownSequences() throws IOException {
     return Files.readAllLines(Path.of("src/test/resources/known-sequences.txt")).reversed().stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
-        .limit(PROOF ? Long.MAX_VALUE : 70);
+        .limit(PROOF ? Long.MAX_VALUE : 35);
   }
 
   @ParameterizedTest

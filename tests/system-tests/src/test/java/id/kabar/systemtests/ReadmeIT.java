@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.systemtests.Script.Run;
+import id.kabar.testservers.OnlyInProof;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -131,6 +132,7 @@ class ReadmeIT {
 
   @Test
   @Order(Integer.MAX_VALUE) // it leaves the stack without notification-service
+  @OnlyInProof(name = "scenarios", coveredBy = "ReadmeIT")
   void serviceStartedByTheContributorsRecipeSendsEmails(@TempDir Path folder) throws Exception {
     assertThat(Ports.isFree(5005)).as("the debugger's port is free").isTrue();
     Path log = folder.resolve("recipe.log");
