@@ -8,7 +8,7 @@ const NEW = 'siti@neu.example';
 const CORRECTED = `The address was corrected to ${NEW}.`;
 const NONE = 'No email was sent again.';
 const OLD = 'An email may already have reached the old address.';
-const MISSING = 'Receipt has still not reached the customer.';
+const MISSING = 'This email has still not reached the customer: Receipt.';
 const QUEUED = 'Kabar queued 1 email to be sent again to the customer’s address.';
 
 const email = (state, situation, facts) => ({ id: 'receipt', kind: 'receipt', resendOf: null, state, situation, ...facts });

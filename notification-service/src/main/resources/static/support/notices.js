@@ -145,13 +145,13 @@ export function correctionNotice(change, to) {
   const corrected = addressReplaced || corrections(after) > corrections(before);
   if (!corrected && others.length === 0 && (!resent || after.emails.length === before.emails.length)) {
     if (before.steps.some(step => step.step === 'REPORT_REJECTED')) return notice(change, [], ['The address is confirmed. The shop or an operator must now repeat the rejected request.']);
-    throw new Error('The order already has this address, so this request sent nothing. Check it with the customer. If it is right, ask an operator to send the email again.');
+    throw new Error('The order already has this address, so this request sent nothing. Check it with the customer. If it is right, choose “Send again” at the email, or ask an operator if that is not offered.');
   }
   const missing = missingEmails(after).map(email => emailName(after, email));
   return notice(change, others, [
     corrected ? `The address was corrected to ${to}${addressReplaced ? ', but another change replaced it. Check which address is right' : ''}.` : 'The order already had this address.',
     resent ? `Kabar queued ${plural(resent, 'email')} to be sent again to the customer’s address.` : !isAnyOnItsWay(change) && 'No email was sent again.',
     corrected && after.emails.some(email => followsOrder(after, email) && mayHaveReachedOldAddress(change, email)) && 'An email may already have reached the old address.',
-    missing.length > 0 && `${missing.join(', ')} ${missing.length === 1 ? 'has' : 'have'} still not reached the customer.`,
+    missing.length > 0 && `${missing.length === 1 ? 'This email has' : 'These emails have'} still not reached the customer: ${missing.join(', ')}.`,
   ], addressReplaced || missing.length > 0);
 }

@@ -175,7 +175,7 @@ class AddressCorrectionIT extends RunningService {
     awaitSent(key);
 
     assertThat(pending.toString())
-        .contains("Sent again by operator", "Sent again, possibly to the old address.")
+        .contains("Sent again by operator", "It is queued to be sent again.")
         .doesNotContain("@pelanggan");
     assertThat(get("/orders/" + order).toString())
         .contains("Sent again to s***@pelanggan.example by operator", "not to the current address");

@@ -219,6 +219,9 @@ record Advice(String summary, List<EmailAction> actions) {
   private static String replaced(EmailFacts email) {
     StoredEmail next = email.replacement().orElse(null);
     StoredEmail own = requireNonNull(email.stored());
+    if (next != null && next.dueAt() != null) {
+      return "It is queued to be sent again.";
+    }
     if (next == null || next.shownRecipient(email.event()) == null) {
       return "Sent again.";
     }

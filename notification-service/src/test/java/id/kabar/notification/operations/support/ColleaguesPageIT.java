@@ -115,7 +115,7 @@ class ColleaguesPageIT extends ServiceWithWebhooks {
     assertThat(browser.text("#notice"))
         .contains(
             "No email was sent again",
-            "Receipt has still not reached the customer",
+            "still not reached the customer: Receipt.",
             "Marked as handled by operator");
     assertThat(browser.isVisible("#notice.bad")).isTrue();
   }

@@ -262,6 +262,7 @@ class SupportActionsIT extends ServiceWithWebhooks {
   void resendThatMissedTheShopsCorrectionIsShownAtTheOldAddress() {
     UUID resend = waitingResendOfReceipt();
     showCorrection(RIGHT); // not yet in the list of corrected orders
+    assertThat(summaryOf(receipt)).isEqualTo("It is queued to be sent again.");
 
     activateSending();
 
