@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import id.kabar.faulttesting.chaos.RecordLoss;
 import id.kabar.localstack.LocalStack;
 import id.kabar.localstack.Service;
+import id.kabar.localstack.ShopDatabase;
 import id.kabar.localstack.servers.Ports;
 import id.kabar.serviceclient.ServiceClient;
 import id.kabar.serviceclient.ServiceClient.Response;
@@ -211,6 +212,27 @@ class InputLimitsIT {
   private static Arguments input(
       String name, String path, int limit, int status, IntFunction<Map<String, ?>> body) {
     return Arguments.of(name, path, limit, status, body);
+  }
+
+  /** In Base64, two rows of the second size, or one of the third, almost fill a transaction. */
+  @ParameterizedTest(name = "{0} KiB")
+  @CsvSource({"300, 200", "1100, 60", "2250, 30", "7168, 10"})
+  @Order(2)
+  void backlogOfMimeRows(int kibibytes, int count) {
+    Map<String, ?> message = Map.of("mime", mime(kibibytes * KIB));
+    kabar
+        .databases()
+        .jdbc(kabar.stack().jdbcUrl(ShopDatabase.NAME))
+        .sql(
+            """
+            insert into kabar_outbox (type, payload)
+            select 'email', jsonb_set(cast(? as jsonb), '{key}', to_jsonb(gen_random_uuid()))
+            from generate_series(1, ?)
+            """)
+        .params(JsonMapper.shared().writeValueAsString(email("message", message)), count)
+        .update();
+
+    awaitEmails(count);
   }
 
   @Test
