@@ -100,7 +100,7 @@ def print_row(entrance: Entrance, versions: list[Version], rounds: int) -> None:
         for index in sorted(range(len(versions)), reverse=round_number % 2 == 1):
             runs[index].append(versions[index].measure(entrance))
     current, released = ([statistics.median(it) for it in zip(*run[1:], strict=True)] for run in runs)  # no warm-up
-    cells = [f"{a:.{digits}f} ({b:.{digits}f})" for a, b, digits in zip(current, released, (0, 1, 1, 2), strict=True)]
+    cells = [f"{a:.{digits}f} ({b:.{digits}f})" for a, b, digits in zip(current, released, (1, 1, 1, 2), strict=True)]
     print(f"| {entrance.title} | {' | '.join(cells)} |", flush=True)
 
 
