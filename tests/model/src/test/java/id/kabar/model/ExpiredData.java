@@ -93,7 +93,7 @@ final class ExpiredData {
 
   /** Empty if a newer report may have left this one without an effect. */
   private Stream<Instant> earliestRecordOf(Report report) {
-    if (report.overtaken || report.isErasure()) {
+    if (report.overtaken || report.isErasure() || wasLostWithAnErasure(report)) {
       return Stream.empty();
     }
     Instant earliest =
@@ -105,6 +105,13 @@ final class ExpiredData {
             ? report.customer.latestCorrectionInKabar().orElseThrow() != report
             : report.email == null && report.outOfTurn;
     return Stream.of(earliest).filter(time -> !mayBeOutranked && !time.equals(Instant.MAX));
+  }
+
+  /** An erasure empties a correction's row, so the table cannot return it after a restore. */
+  private static boolean wasLostWithAnErasure(Report report) {
+    return report.is(Report.Type.CORRECTION)
+        && !report.recoveredAt.equals(Instant.MAX)
+        && report.customer.all(Report.Type.ERASURE).stream().anyMatch(each -> each.lost);
   }
 
   private static Instant latestRecordOf(Report report) {

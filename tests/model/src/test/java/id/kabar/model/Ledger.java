@@ -39,14 +39,21 @@ final class Ledger {
   private static final String DEAD_LETTERS =
       """
       select event_id, case cause when 'OUTCOME_UNKNOWN' then cause else coalesce(reason, cause) end as code,
-             reason, detail, last_failed_at
-      from dead_letter
+             reason, detail, last_failed_at,
+             exists (select from resend own join resend later using (original_id)
+                     where own.event_id = d.event_id and later.at > own.at) as has_later_resend
+      from dead_letter d
       where state = 'OPEN'
       order by id
       """;
 
   private record DeadLetter(
-      UUID eventId, String code, String reason, String detail, Instant lastFailedAt) {}
+      UUID eventId,
+      String code,
+      String reason,
+      String detail,
+      Instant lastFailedAt,
+      boolean hasLaterResend) {}
 
   private final World world;
   private final Faults faults;
@@ -83,6 +90,12 @@ final class Ledger {
     open = world.notifications.jdbc().sql(DEAD_LETTERS).query(DeadLetter.class).list();
     for (DeadLetter each : open) {
       EmailName email = nameOf(each.eventId());
+      // Of two resends that a limit has refused, only the later one may return to the inbox.
+      if (each.hasLaterResend()
+          && each.code().equals("REJECTED")
+          && faults.of(email).contains(Faults.Fault.LIMITED)) {
+        continue;
+      }
       Guarantee.NOTHING_WITHHELD_WITHOUT_FAULT.require(
           each.detail().contains("may be crashing") // Limit: it has no reason of its own
               ? faults.justifySettingAside(email)
