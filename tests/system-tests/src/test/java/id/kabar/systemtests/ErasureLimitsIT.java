@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
     name = "limits",
     coveredBy = {"EraseTest", "ErasureIT", "CustomersDataIT"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Isolated("InputLimitsIT needs the processors for itself")
+@Isolated("it reports how long the erasure takes")
 class ErasureLimitsIT {
 
   private static final Map<String, Object> REASON = Map.of("reason", "an erasure");

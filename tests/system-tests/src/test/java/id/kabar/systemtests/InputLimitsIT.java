@@ -61,6 +61,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ import tools.jackson.databind.json.JsonMapper;
 @OnlyInProof(
     name = "limits",
     coveredBy = {"RenderLimitsTest", "PollLimitIT", "WebhookBodiesTest", "ResponseLimitsTest"})
+@Isolated("it times the rejections")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InputLimitsIT {
