@@ -107,11 +107,13 @@ final class ExpiredData {
     return Stream.of(earliest).filter(time -> !mayBeOutranked && !time.equals(Instant.MAX));
   }
 
-  /** An erasure empties a correction's row, so the table cannot return it after a restore. */
+  /** A later erasure empties a correction's row, so a restore cannot recover it from there. */
   private static boolean wasLostWithAnErasure(Report report) {
     return report.is(Report.Type.CORRECTION)
         && !report.recoveredAt.equals(Instant.MAX)
-        && report.customer.all(Report.Type.ERASURE).stream().anyMatch(each -> each.lost);
+        && report.customer.reports.stream()
+            .dropWhile(each -> each != report)
+            .anyMatch(each -> each.is(Report.Type.ERASURE) && each.lost);
   }
 
   private static Instant latestRecordOf(Report report) {
