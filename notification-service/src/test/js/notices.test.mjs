@@ -89,7 +89,7 @@ describe('a correction', () => {
       noticeOf([bounced], [bounced], [], { addressReplaced: undefined }),
       warning(`Kabar accepted the address ${NEW}, but could not read the order afterwards. Check its emails.`)));
 
-  it('keeps the dialog open for the same address', () => assert.throws(() => noticeOf([bounced], [bounced], []), /already has this address/));
+  it('keeps the dialog open for the same address', () => assert.throws(() => noticeOf([bounced], [bounced], []), /already has this address.*choose “Send again”/));
 
   it('names other steps even for the same address', () => assert.deepEqual(
       noticeOf([bounced], [handled], [handledBy('sari')]),

@@ -145,7 +145,7 @@ export function correctionNotice(change, to) {
   const corrected = addressReplaced || corrections(after) > corrections(before);
   if (!corrected && others.length === 0 && (!resent || after.emails.length === before.emails.length)) {
     if (before.steps.some(step => step.step === 'REPORT_REJECTED')) return notice(change, [], ['The address is confirmed. The shop or an operator must now repeat the rejected request.']);
-    throw new Error('The order already has this address, so this request sent nothing. Check it with the customer. If it is right, choose “Send again” at the email, or ask an operator if that is not offered.');
+    throw new Error('The order already has this address, so this request sent nothing. Check it with the customer. If it is right, choose “Send again” beside the email. If that button is missing, ask an operator.');
   }
   const missing = missingEmails(after).map(email => emailName(after, email));
   return notice(change, others, [
